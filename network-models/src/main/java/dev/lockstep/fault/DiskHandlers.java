@@ -188,7 +188,7 @@ final class DiskHandlers {
             List<String> cells = synced.cells();
             String named = fault.cell();
             if (named == null ? records == 0 && cells.isEmpty() : !cells.contains(named)) {
-                injector.cancel(window);
+                injector.lifecycle().cancel(window);
                 return Injection.instant(
                         false,
                         named == null
@@ -262,7 +262,7 @@ final class DiskHandlers {
         if (lost.logRecords() == 0 && lost.cells().isEmpty()) {
             return crash;
         }
-        injector.recordLoss(window, lost.text());
+        injector.entries().recordLoss(window, lost.text());
         injector.host().publish(node, lost);
         return new Injection(crash.undo(), () -> true, "");
     }

@@ -11,7 +11,7 @@ final class HealHandler extends FaultHandler<Fault.Heal> {
 
     @Override
     Injection inject(Fault.Heal fault, ActiveFault window, FaultInjector injector) {
-        return Injection.instant(injector.heal(window), "no fault that it ends was in effect");
+        return Injection.instant(injector.lifecycle().heal(window), "no fault that it ends was in effect");
     }
 
     @Override

@@ -1,8 +1,9 @@
 package dev.lockstep.fault;
 
+import static dev.lockstep.fault.PlanEntries.startingAt;
+
 import dev.lockstep.byzantine.Behaviours;
 import dev.lockstep.data.DurationText;
-import dev.lockstep.data.RecordCopy;
 import dev.lockstep.host.Host;
 import dev.lockstep.host.TriggerPoint;
 import dev.lockstep.node.Internal;
@@ -43,7 +44,7 @@ public final class HealthGatedRestart {
         this.injector = injector;
         this.host = injector.host();
         this.timeout = Objects.requireNonNull(trigger.healthTimeout());
-        this.firstIndex = injector.entryCount();
+        this.firstIndex = injector.entries().size();
     }
 
     /** Returns the fault that injects the steps of a fixed schedule one at a time, from the time of the first. */
@@ -117,7 +118,7 @@ public final class HealthGatedRestart {
         HealthGatedRestart restart = new HealthGatedRestart(trigger, window, injector);
         FaultEvent.Fired origin = new FaultEvent.Fired(window.index(), trigger, "", -1, -1);
         for (Fault step : trigger.inject()) {
-            PlanEntry entry = injector.reserve(startingAt(trigger.at(), step), step, origin);
+            PlanEntry entry = injector.entries().reserve(startingAt(trigger.at(), step), step, origin);
             entry.outcome = () -> restart.whyNotBegun;
             restart.steps.add(entry);
         }
@@ -126,7 +127,7 @@ public final class HealthGatedRestart {
     }
 
     private void cancel() {
-        injector.announce(window.index(), null);
+        injector.entries().announce(window.index(), null);
         if (!isOver) {
             isOver = true;
             whyNotBegun = "the rolling restart was ended before it";
@@ -135,9 +136,10 @@ public final class HealthGatedRestart {
 
     private void awaitHealthAfter(Duration wait) {
         long fromNanos = later(host.nowNanos(), wait);
-        injector.announce(
-                window.index(),
-                startingAt(Duration.ofNanos(fromNanos), trigger.inject().get(next)));
+        injector.entries()
+                .announce(
+                        window.index(),
+                        startingAt(Duration.ofNanos(fromNanos), trigger.inject().get(next)));
         host.schedule(fromNanos, at -> {
             injector.health().mark();
             poll(later(fromNanos, timeout));
@@ -203,8 +205,8 @@ public final class HealthGatedRestart {
     private void beginStep() {
         PlanEntry step = steps.get(next);
         Duration now = Duration.ofNanos(host.nowNanos());
-        Fault resolved = injector.beginReserved(firstIndex + next, startingAt(now, step.listed));
-        injector.resolveStep(window.index(), next, startingAt(now.minus(trigger.at()), resolved));
+        Fault resolved = injector.lifecycle().beginReserved(firstIndex + next, startingAt(now, step.listed));
+        injector.entries().resolveStep(window.index(), next, startingAt(now.minus(trigger.at()), resolved));
         next++;
         if (next == steps.size()) {
             finish("");
@@ -216,14 +218,10 @@ public final class HealthGatedRestart {
     private void finish(String reason) {
         isOver = true;
         whyNotBegun = reason;
-        injector.cancel(window);
+        injector.lifecycle().cancel(window);
     }
 
     private static long later(long nanos, Duration wait) {
         return wait.toNanos() < Long.MAX_VALUE - 1 - nanos ? nanos + wait.toNanos() : Long.MAX_VALUE - 1;
-    }
-
-    static Fault startingAt(Duration at, Fault fault) {
-        return (Fault) RecordCopy.with((Record) fault, "at", at);
     }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.fault;
 
+import dev.lockstep.node.ContentHash;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -13,7 +14,7 @@ final class PlanEntry {
     final Fault listed;
 
     /** The number of earlier entries of the same kind and time. */
-    final int rank;
+    private final int rank;
 
     /** The firing that injected the fault, or null if it was planned. */
     final FaultEvent.@Nullable Fired firing;
@@ -36,5 +37,16 @@ final class PlanEntry {
         this.rank = rank;
         this.firing = firing;
         this.resolved = planned;
+    }
+
+    /**
+     * Derives the key of the fault's random draws from its kind, its time, and its rank among faults of the same kind and
+     * time. The key is therefore stable when roles are resolved or other faults are removed.
+     */
+    long identity() {
+        return ContentHash.of(planned.getClass().getSimpleName())
+                .add(planned.at().toNanos())
+                .add((long) rank)
+                .value();
     }
 }

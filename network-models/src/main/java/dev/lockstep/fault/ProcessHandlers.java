@@ -49,9 +49,9 @@ final class ProcessHandlers {
         Injection inject(NodeFault.Crash fault, ActiveFault window, FaultInjector injector) {
             int node = fault.node().id();
             if (fault.disk() == DiskFate.WIPE && injector.host().isUp(node)) {
-                injector.recordLoss(window, "its whole disk");
+                injector.entries().recordLoss(window, "its whole disk");
             }
-            boolean isOwnExit = injector.exitReason(window.index()) != null;
+            boolean isOwnExit = injector.entries().exitReason(window.index()) != null;
             return isOwnExit
                     ? injector.nodes().kill(window, node)
                     : injector.nodes().crash(window, node, fault.disk());
@@ -140,7 +140,7 @@ final class ProcessHandlers {
                 return Injection.instant(false, "the machine of the node was down");
             }
             boolean wasDown = !injector.host().isUp(node);
-            injector.closeEndedBy(FaultType.End.RESTART, node);
+            injector.lifecycle().closeEndedBy(FaultType.End.RESTART, node);
             if (injector.nodes().refusesToStart(node)) {
                 return Injection.instant(false, "the node refused to start with a corrupted disk");
             }
@@ -173,7 +173,7 @@ final class ProcessHandlers {
         @Override
         Injection inject(NodeFault.Reboot fault, ActiveFault window, FaultInjector injector) {
             int node = fault.node().id();
-            boolean wasByzantine = injector.closeEndedBy(FaultType.End.REBOOT, node);
+            boolean wasByzantine = injector.lifecycle().closeEndedBy(FaultType.End.REBOOT, node);
             injector.host().publish(node, new NodeLifecycle.Rebooted());
             Injection crash = injector.nodes().crash(window, node, DiskFate.KEEP);
             return wasByzantine ? new Injection(crash.undo(), () -> true, "") : crash;

@@ -107,7 +107,7 @@ final class ResourceHandlers {
             ThreadDelay delay = new ThreadDelay(
                     host.seed(), node, fault.threads(), fault.delay().toNanos(), fault.share());
             active.add(delay);
-            injector.recordDelay(window, delay);
+            injector.entries().recordDelay(window, delay);
             Runnable undo = () -> {
                 active.remove(delay);
                 if (host.isUp(node) && !delay.held().isEmpty()) {
@@ -120,7 +120,7 @@ final class ResourceHandlers {
         @Override
         @Nullable
         String whyNoEffect(NodeFault.SlowThreads fault, int index, @Nullable String reason, FaultInjector injector) {
-            List<String> seen = injector.threadNames(index, ThreadDelay::seen);
+            List<String> seen = injector.entries().threadNames(index, ThreadDelay::seen);
             return reason == null || seen.isEmpty()
                     ? reason
                     : reason + " (threads that woke up: " + String.join(", ", seen) + ")";

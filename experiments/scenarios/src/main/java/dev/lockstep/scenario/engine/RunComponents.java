@@ -483,7 +483,7 @@ final class RunComponents implements CheckedRun {
 
     @Override
     public FaultPlan allFaults() {
-        return injector().allFaults();
+        return injector().entries().allFaults();
     }
 
     FaultInjector injector() {

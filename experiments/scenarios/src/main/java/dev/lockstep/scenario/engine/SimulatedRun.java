@@ -174,11 +174,11 @@ public final class SimulatedRun {
     }
 
     public FaultPlan allFaults() {
-        return components().injector().allFaults();
+        return components().injector().entries().allFaults();
     }
 
     public FaultPlan unwrappedFaults() {
-        return components().injector().unwrappedPlan();
+        return components().injector().entries().unwrappedPlan();
     }
 
     public List<ScheduledAction> administration() {

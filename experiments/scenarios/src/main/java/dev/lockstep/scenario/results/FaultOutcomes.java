@@ -6,6 +6,7 @@ import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.fault.FaultType;
 import dev.lockstep.fault.MachineTargets;
 import dev.lockstep.fault.NodeFault;
+import dev.lockstep.fault.PlanEntries;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.scenario.FaultWindow;
 import dev.lockstep.scenario.Scenario;
@@ -37,17 +38,18 @@ record FaultOutcomes(List<FaultWindow> windows, FaultPlan effective, Map<Fault, 
     /** Collects the outcomes of a plan that has the scenario's own faults first, and then the generated ones. */
     static FaultOutcomes of(Scenario scenario, FaultInjector injector, long endNanos) {
         Cluster cluster = scenario.cluster();
-        FaultPlan resolved = injector.allFaults();
+        PlanEntries entries = injector.entries();
+        FaultPlan resolved = entries.allFaults();
         List<FaultWindow> windows = new ArrayList<>(FaultTimes.windows(resolved, cluster, endNanos));
         List<Fault> effective = new ArrayList<>();
         Map<Fault, String> lostData = new LinkedHashMap<>();
-        Map<Integer, DoubleSummaryStatistics> starts = startsByTrigger(windows, injector);
+        Map<Integer, DoubleSummaryStatistics> starts = startsByTrigger(windows, entries);
         List<Fault> written = written(scenario);
         for (int i = 0; i < resolved.size(); i++) {
             Fault fault = resolved.faults().get(i);
             String reason = injector.whyNoEffect(i);
-            boolean isGenerated = injector.origin(i) >= written.size();
-            String exitReason = injector.exitReason(i);
+            boolean isGenerated = entries.origin(i) >= written.size();
+            String exitReason = entries.exitReason(i);
             if (exitReason != null) {
                 windows.set(i, NodeExits.window(fault, cluster, windows.get(i), exitReason));
             }
@@ -55,8 +57,8 @@ record FaultOutcomes(List<FaultWindow> windows, FaultPlan effective, Map<Fault, 
                 windows.set(i, firings(windows.get(i), starts.getOrDefault(i, new DoubleSummaryStatistics())));
             } else if (reason == null) {
                 effective.add(fault);
-                windows.set(i, naming(injector.heldThreads(i), windows.get(i)));
-                String lost = injector.lostData(i);
+                windows.set(i, naming(entries.heldThreads(i), windows.get(i)));
+                String lost = entries.lostData(i);
                 if (lost != null) {
                     lostData.put(fault, lost);
                 }
@@ -65,7 +67,7 @@ record FaultOutcomes(List<FaultWindow> windows, FaultPlan effective, Map<Fault, 
                 FaultWindow window = windows.get(i);
                 String planned = i < written.size() && !(fault instanceof NodeFault)
                         ? written.get(i).text(cluster)
-                        : injector.plannedText(i);
+                        : entries.plannedText(i);
                 windows.set(
                         i,
                         new FaultWindow(
@@ -130,12 +132,12 @@ record FaultOutcomes(List<FaultWindow> windows, FaultPlan effective, Map<Fault, 
 
     /** Returns the start times of the injected faults, by the index of their trigger. */
     private static Map<Integer, DoubleSummaryStatistics> startsByTrigger(
-            List<FaultWindow> windows, FaultInjector injector) {
+            List<FaultWindow> windows, PlanEntries entries) {
         return IntStream.range(0, windows.size())
-                .filter(index -> injector.origin(index) != index)
+                .filter(index -> entries.origin(index) != index)
                 .boxed()
                 .collect(Collectors.groupingBy(
-                        injector::origin,
+                        entries::origin,
                         Collectors.summarizingDouble(index -> windows.get(index).fromSeconds())));
     }
 }
