@@ -10,6 +10,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noFields;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.lang.ArchRule;
@@ -27,63 +28,13 @@ import org.jspecify.annotations.NullMarked;
  * The arrows of the design between packages, and a few rules of the house, below one base package.
  *
  * <p>Each package outside the experiments module has a line that names what it may depend on, so a new package needs a
- * decision here. The experiments module sees everything; its packages only must not form cycles.
+ * decision here. Each package under {@code experiments} instead belongs to a {@link Product}.
  */
 final class Architecture {
 
-    private static final List<String> EXPERIMENTS = List.of(
-            "scenario",
-            "groups",
-            "control",
-            "preset",
-            "workload",
-            "measure",
-            "metric",
-            "execution",
-            "statistics",
-            "queueing",
-            "threshold",
-            "sweep",
-            "spark",
-            "saturation",
-            "comparison",
-            "scorecard",
-            "analysis",
-            "cost",
-            "calibration",
-            "tuning",
-            "bottleneck",
-            "bench",
-            "growth",
-            "explore",
-            "coverage",
-            "instrument",
-            "shrink",
-            "state",
-            "memory",
-            "story",
-            "debug",
-            "probe",
-            "doctor",
-            "store",
-            "page",
-            "recording",
-            "recorded",
-            "history",
-            "runlog",
-            "report",
-            "runner",
-            "experiment",
-            "serve",
-            "server",
-            "tcp",
-            "coding",
-            "disk",
-            "cli",
-            "catalog",
-            "property",
-            "cluster",
-            "architecture");
+    /** The reports of the run database belong to the lab, but keep their released package, {@code report}. */
+    private static final List<String> LAB_REPORTS =
+            List.of("HistoryReport", "RowsTable", "SessionReport", "TrendReport", "TrendsPage");
 
     /** Rewriting, defining and reflecting on classes call each other, so they share a layer. */
     static final List<String> GUEST_LAYERS = List.of(
@@ -154,6 +105,33 @@ final class Architecture {
         return rules;
     }
 
+    /** Requires that a product uses no products other than {@code permitted}. */
+    ArchRule usesOnly(Product product, List<Product> permitted) {
+        List<Product> forbidden = Stream.of(Product.values())
+                .filter(other -> other != product && !permitted.contains(other))
+                .toList();
+        return noClasses()
+                .that(belongTo(List.of(product)))
+                .should()
+                .dependOnClassesThat(belongTo(forbidden))
+                .as(product + " may depend on " + permitted + " only");
+    }
+
+    private DescribedPredicate<JavaClass> belongTo(List<Product> products) {
+        List<String> packages = products.stream()
+                .flatMap(product -> product.packages().stream())
+                .toList();
+        return describe("belong to " + products, type -> {
+            String name = type.getBaseComponentType().getName();
+            if (!name.startsWith(base + ".")) {
+                return false;
+            }
+            String[] path = name.substring(base.length() + 1).replace('$', '.').split("\\.", -1);
+            boolean isLabReport = path[0].equals("report") && LAB_REPORTS.contains(path[1]);
+            return isLabReport ? products.contains(Product.LAB) : packages.contains(path[0]);
+        });
+    }
+
     /** Returns one rule for each package that is divided into subpackages. */
     List<ArchRule> subpackages() {
         return List.of(
@@ -216,10 +194,11 @@ final class Architecture {
 
     /** No package lies outside the design. */
     ArchRule everyPackageHasItsPlace() {
-        String[] known = Stream.concat(arrows.keySet().stream(), EXPERIMENTS.stream())
+        Stream<String> experiments = Stream.of(Product.values()).flatMap(product -> product.packages().stream());
+        String[] known = Stream.concat(arrows.keySet().stream(), experiments)
                 .map(this::below)
                 .toArray(String[]::new);
-        return classes().should().resideInAnyPackage(known).as("every package has a line in " + Architecture.class);
+        return classes().should().resideInAnyPackage(known).as("every package is listed in Architecture or Product");
     }
 
     /** No two packages depend on each other, directly or around a corner. */

@@ -44,6 +44,28 @@ class ArchitectureTest {
                 .map(rule -> DynamicTest.dynamicTest(rule.getDescription(), () -> rule.check(ourClasses)));
     }
 
+    @TestFactory
+    Stream<DynamicTest> eachProductUsesOnlyThoseThatItDeclares() {
+        return Stream.of(Product.values())
+                .map(product -> ours.usesOnly(product, product.dependencies()))
+                .map(rule -> DynamicTest.dynamicTest(rule.getDescription(), () -> rule.check(ourClasses)));
+    }
+
+    @Test
+    void eachPackageOfAProductExistsAndIsListedOnce() {
+        assertThat(Stream.of(Product.values()).flatMap(product -> product.packages().stream()))
+                .doesNotHaveDuplicates()
+                .allMatch(name -> ourClasses.containPackage("dev.lockstep." + name));
+    }
+
+    @Test
+    void anUndeclaredDependencyOnAProductIsFound() {
+        ArchRule rule = ours.usesOnly(Product.BUG_SEARCH, List.of(Product.RUN));
+
+        assertThat(rule.evaluate(ourClasses).getFailureReport().getDetails())
+                .anyMatch(line -> line.contains("dev.lockstep.sweep.Seeds"));
+    }
+
     /** Without a count of its own, a check can pass although nothing in the run could have violated it. */
     @Test
     void everyInvariantReportsWhatItExamined() {

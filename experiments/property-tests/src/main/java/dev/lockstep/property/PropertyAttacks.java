@@ -1,10 +1,10 @@
 package dev.lockstep.property;
 
-import dev.lockstep.coverage.UnavailableAttacks;
 import dev.lockstep.explore.Pins;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.results.UnavailableAttacks;
 import java.lang.reflect.Method;
 import java.util.HashSet;
 import java.util.List;

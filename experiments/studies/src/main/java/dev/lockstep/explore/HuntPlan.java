@@ -1,6 +1,5 @@
 package dev.lockstep.explore;
 
-import dev.lockstep.coverage.UnavailableAttacks;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.explore.generate.ClusterGenerator;
@@ -9,6 +8,7 @@ import dev.lockstep.fault.FaultType;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.faults.AllowedFaults;
+import dev.lockstep.scenario.results.UnavailableAttacks;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.sweep.Shard;
 import java.time.Duration;

@@ -1,6 +1,5 @@
 package dev.lockstep.scorecard;
 
-import dev.lockstep.coverage.UnavailableAttacks;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.measure.Quorum;
 import dev.lockstep.scenario.Capabilities;
@@ -8,6 +7,7 @@ import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.ClusterSizes;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioBuilder;
+import dev.lockstep.scenario.results.UnavailableAttacks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;

@@ -1,5 +1,5 @@
 /**
- * Executes the runs of a sweep on Apache Spark, for {@code lockstep sweep --on}. Spark is not a dependency: it is
+ * Executes the runs of a sweep or exploration on Apache Spark, for {@code --on}. Spark is not a dependency: it is
  * loaded from the user's installation.
  *
  * <p>Its types are internal.

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.byzantine.MessageSchema;
 import dev.lockstep.byzantine.StructuralMutation;
-import dev.lockstep.coverage.UnavailableAttacks;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
@@ -16,6 +15,7 @@ import dev.lockstep.replication.Command;
 import dev.lockstep.scenario.ClusterSizes;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.scenario.results.UnavailableAttacks;
 import dev.lockstep.scorecard.ScorecardBuilder;
 import dev.lockstep.scorecard.ScorecardPlan;
 import dev.lockstep.sweep.Seeds;

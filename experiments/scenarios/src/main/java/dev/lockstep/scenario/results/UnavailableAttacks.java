@@ -1,4 +1,4 @@
-package dev.lockstep.coverage;
+package dev.lockstep.scenario.results;
 
 import dev.lockstep.byzantine.MessageRound;
 import dev.lockstep.byzantine.MessageSchema;

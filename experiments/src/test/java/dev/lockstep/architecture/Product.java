@@ -1,0 +1,62 @@
+package dev.lockstep.architecture;
+
+import java.util.List;
+
+/**
+ * Groups the packages under {@code experiments}. Each constant lists its packages, and then the products that they may use.
+ * A constant can name only earlier ones, so the products form no cycle.
+ */
+@SuppressWarnings("ImmutableEnumChecker") // the lists are unmodifiable
+enum Product {
+    /** Defines, executes, measures and stores one run. */
+    RUN("scenario preset workload groups control memory execution measure metric statistics queueing store"),
+
+    /** Explains one run. */
+    EXPLANATION("story debug state", RUN),
+
+    /** Measures and compares many runs. */
+    BENCHMARKING(
+            "sweep runlog recording threshold comparison analysis scorecard saturation"
+                    + " bottleneck tuning calibration bench cost growth",
+            RUN),
+
+    /** Finds and shrinks failing runs. It shares seeds, shards and remote execution with sweeps. */
+    BUG_SEARCH("explore shrink coverage", RUN, BENCHMARKING),
+
+    /** Drives studies, and presents their results. */
+    REPORTS("runner report page experiment", RUN, EXPLANATION, BENCHMARKING, BUG_SEARCH),
+
+    /** The run database, the web interface, and the tools that inspect classes. */
+    LAB("history serve instrument probe doctor", RUN, EXPLANATION, BENCHMARKING, BUG_SEARCH, REPORTS),
+
+    /** Runs whole servers. */
+    SERVERS("server", RUN),
+
+    /** Sockets, files and serialization for real threads. */
+    REAL_IO("tcp disk coding", RUN),
+
+    /** Step tests and property tests. */
+    TESTING("cluster property", RUN, EXPLANATION, BENCHMARKING, BUG_SEARCH),
+
+    /** Executes sweeps and exploration remotely. It is a service provider, so nothing depends on it. */
+    SPARK("spark", BENCHMARKING, BUG_SEARCH),
+
+    /** The commands, the built-in experiments, and the files of operation histories. */
+    COMMAND_LINE("cli catalog recorded", RUN, EXPLANATION, BENCHMARKING, BUG_SEARCH, REPORTS, LAB, SERVERS, REAL_IO);
+
+    private final List<String> packages;
+    private final List<Product> dependencies;
+
+    Product(String packages, Product... dependencies) {
+        this.packages = List.of(packages.split(" "));
+        this.dependencies = List.of(dependencies);
+    }
+
+    List<String> packages() {
+        return packages;
+    }
+
+    List<Product> dependencies() {
+        return dependencies;
+    }
+}
