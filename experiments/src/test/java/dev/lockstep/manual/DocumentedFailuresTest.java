@@ -11,19 +11,19 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Compares the violations that the README and the guide quote with real runs, including their numbers, which {@link ManualTest} ignores. */
+/** Compares the violations that the guide quotes with real runs, including their numbers, which {@link ManualTest} ignores. */
 class DocumentedFailuresTest {
 
-    private static final Page README = Page.read(Path.of("../README.md"));
-    private static final Page GUIDE = Page.read(Path.of("../docs/guide/scenario.md"));
+    private static final Page MEMBERSHIP = Page.read(Path.of("../docs/guide/raft-bug.md"));
+    private static final Page LEASES = Page.read(Path.of("../docs/guide/scenario.md"));
     private static final int FAILING_SEED = 81;
     private static final int TRIALS = 100;
 
     @Test
-    void theSeedThatTheReadmeNamesViolatesTheInvariantOfItsPicture() {
-        RunResult result = Runner.run(Scenario.fromYaml(yaml(README)), FAILING_SEED);
+    void theSeedThatTheGuideNamesViolatesTheInvariantOfItsPicture() {
+        RunResult result = Runner.run(Scenario.fromYaml(yaml(MEMBERSHIP)), FAILING_SEED);
 
-        assertThat(String.join(" ", README.prose()))
+        assertThat(String.join(" ", MEMBERSHIP.prose()))
                 .contains(
                         "Seed " + FAILING_SEED + " ",
                         "violation of " + result.violations().get(0).invariant());
@@ -33,11 +33,11 @@ class DocumentedFailuresTest {
     @Tag("slow")
     @Tag("full")
     void noEarlierSeedFailsAndTheFixPassesEveryTrial() {
-        Scenario buggy = Scenario.fromYaml(yaml(README));
-        Scenario fixed = Scenario.fromYaml(yaml(README).replace("ownTermFirst: false", "ownTermFirst: true"));
+        Scenario buggy = Scenario.fromYaml(yaml(MEMBERSHIP));
+        Scenario fixed = Scenario.fromYaml(yaml(MEMBERSHIP).replace("ownTermFirst: false", "ownTermFirst: true"));
 
-        assertThat(README.lines())
-                .anyMatch(line -> line.startsWith("./lockstep run membership.yaml --seeds 1.." + TRIALS + " "));
+        assertThat(MEMBERSHIP.lines())
+                .anyMatch(line -> line.startsWith("lockstep run membership.yaml --seeds 1.." + TRIALS + " "));
         for (int seed = 1; seed < FAILING_SEED; seed++) {
             assertPassed(Runner.run(buggy, seed));
         }
@@ -48,12 +48,12 @@ class DocumentedFailuresTest {
 
     @Test
     void theGuideQuotesTheViolationOfItsScenario() {
-        String violation = Runner.run(Scenario.fromYaml(yaml(GUIDE)), 1)
+        String violation = Runner.run(Scenario.fromYaml(yaml(LEASES)), 1)
                 .violations()
                 .get(0)
                 .text();
 
-        assertThat(GUIDE.lines()).contains(violation.substring(0, violation.indexOf("%:")) + "%: ...");
+        assertThat(LEASES.lines()).contains(violation.substring(0, violation.indexOf("%:")) + "%: ...");
     }
 
     private static String yaml(Page page) {

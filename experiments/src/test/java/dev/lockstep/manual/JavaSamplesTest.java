@@ -55,18 +55,14 @@ class JavaSamplesTest {
         String program = blocks(GUIDE, "java").get(0);
         String main = program.substring(program.indexOf("    public static void main"));
 
-        List<String> printed = run(program).lines().map(String::strip).toList();
+        String printed = run(program);
 
         assertThat(Path.of("src/main/java/dev/lockstep/catalog/RaftLossSweep.java"))
                 .content()
                 .contains(main);
-        assertThat(printed)
-                .containsAll(blocks(GUIDE, "")
-                        .get(1)
-                        .lines()
-                        .map(String::strip)
-                        .filter(line -> !line.equals("..."))
-                        .toList());
+        assertThat(Quotation.mismatch(blocks(GUIDE, "").get(1), printed))
+                .as(printed)
+                .isEmpty();
         assertThat(directory.resolve("raft-loss.html")).content().contains("Sweep of raft");
     }
 
@@ -81,10 +77,10 @@ class JavaSamplesTest {
     @Tag("full")
     @Test
     void theShortExperimentsOfTheReadmeAndTheGuideRun() throws Exception {
-        assertThat(run(inMain(blocks(README, "java").get(0)
-                        + blocks(GUIDE, "java").get(1)
-                        + blocks(GUIDE, "java").get(2))))
-                .contains("all checks held", "p99 is between ")
+        assertThat(run(IMPORTS + blocks(README, "java").get(0))).contains("all checks held");
+        assertThat(run(inMain(
+                        blocks(GUIDE, "java").get(1) + blocks(GUIDE, "java").get(2))))
+                .contains("p99 is between ")
                 .containsPattern("failover: median 1\\.\\d\\d s");
     }
 
@@ -159,6 +155,7 @@ class JavaSamplesTest {
         Path source = Files.writeString(directory.resolve("Sample.java"), program);
         String java = ProcessHandle.current().info().command().orElseThrow();
         Path output = directory.resolve("output.txt");
+        Path errors = directory.resolve("errors.txt");
         Process process = new ProcessBuilder(
                         java,
                         "-XX:TieredStopAtLevel=1",
@@ -170,11 +167,13 @@ class JavaSamplesTest {
                         classPath(),
                         source.toString())
                 .directory(directory.toFile())
-                .redirectErrorStream(true)
+                .redirectError(errors.toFile())
                 .redirectOutput(output.toFile())
                 .start();
         int exitCode = process.waitFor();
-        assertThat(exitCode).as(Files.readString(output)).isZero();
+        assertThat(exitCode)
+                .as(Files.readString(output) + Files.readString(errors))
+                .isZero();
         return Files.readString(output);
     }
 }

@@ -24,6 +24,8 @@ class ManualTest {
     /** Command lines whose runs break a check on purpose, or find a difference. */
     private static final Set<String> FAIL = Set.of(
             "run raft-under-faults --threshold 'latency.p99<50ms over 5s' --threshold 'throughput>=500 over 10s'",
+            "run gossip --set checks.linearizability=true --seed 7",
+            "replay capsule-gossip-seed-7.json",
             "run leases.yaml",
             "replay capsule-leases-seed-1.json",
             "shrink capsule-leases-seed-1.json --out regressions",
@@ -82,6 +84,10 @@ class ManualTest {
         return NUMBERS.keySet().stream().filter(command -> !command.sample().isEmpty());
     }
 
+    static Stream<ManualCommand> commandsWithSamplesInTheReadme() {
+        return commandsWithSamples().filter(command -> command.page().equals("README.md"));
+    }
+
     @ParameterizedTest
     @MethodSource("commands")
     void aCommandOfTheManualRuns(ManualCommand command) throws IOException {
@@ -98,6 +104,15 @@ class ManualTest {
         List<String> printed = Files.readAllLines(file(command, ".out"));
         assertThat(Shape.missing(command.sample(), printed))
                 .as(String.join("\n", printed))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @MethodSource("commandsWithSamplesInTheReadme")
+    void aSampleOfTheReadmeQuotesWhatIsPrinted(ManualCommand command) throws IOException {
+        String printed = Files.readString(file(command, ".out"));
+        assertThat(Quotation.mismatch(String.join("\n", command.sample()), printed))
+                .as(printed)
                 .isEmpty();
     }
 

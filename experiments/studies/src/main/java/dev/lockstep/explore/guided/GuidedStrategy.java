@@ -58,7 +58,7 @@ public final class GuidedStrategy implements Strategy {
     private static final double ROUNDS_OF_SERVERS = 80;
 
     /**
-     * The priority of long runs beside the short runs of plain nodes. They find held-out mutants no sooner, but only they overlap dozens
+     * The priority of long runs beside the short runs of plain nodes. They find planted bugs no sooner, but only they overlap dozens
      * of faults.
      */
     private static final double LONG_OF_PLAIN_NODES = 0.5;

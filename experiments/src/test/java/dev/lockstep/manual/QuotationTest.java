@@ -1,0 +1,60 @@
+package dev.lockstep.manual;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class QuotationTest {
+
+    private static final String OUTPUT = "a\nb 12 \na\nc\n";
+    private static final List<Page.Block> README =
+            Page.read(Path.of("../README.md")).blocks();
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a|b 12|a|c", "a|...|c", "a|b ...|...", "...|a|c"})
+    void aSampleMayOmitWhatItMarks(String sample) {
+        assertThat(Quotation.mismatch(sample.replace('|', '\n'), OUTPUT)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"b 12|a|c", "a|a|c", "a|b 12|a", "a|b|a|c", "a|b ...|c"})
+    void anUnmarkedOmissionIsFound(String sample) {
+        assertThat(Quotation.mismatch(sample.replace('|', '\n'), OUTPUT)).isPresent();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a|b 1 ...|...", "...|c|...|a|...", "...|c|d"})
+    void aChangedMovedOrAddedLineIsFound(String sample) {
+        assertThat(Quotation.mismatch(sample.replace('|', '\n'), OUTPUT)).isPresent();
+    }
+
+    /** The samples of the README that {@link ManualTest} does not compare, because it shortens their runs. */
+    static IntStream textBlocks() {
+        return IntStream.range(0, README.size())
+                .filter(i -> README.get(i).language().equals("text"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("textBlocks")
+    void theReadmeQuotesTheGuidesSampleOfTheSameCommand(int block) {
+        String command = text(README.get(block - 1)).replace("./lockstep", "lockstep");
+        List<String> guide = Page.all().stream()
+                .filter(page -> page.file().startsWith("../docs/guide"))
+                .flatMap(page -> page.blocks().stream())
+                .map(other -> text(other).replace(" --summary", ""))
+                .toList();
+
+        assertThat(guide).contains(command);
+        assertThat(Quotation.mismatch(text(README.get(block)), guide.get(guide.indexOf(command) + 1)))
+                .isEmpty();
+    }
+
+    private static String text(Page.Block block) {
+        return String.join("\n", block.lines());
+    }
+}
