@@ -294,7 +294,7 @@ final class LossRecovery implements HeldStream {
                 restored = new LossRecovery(transport, originals[0].from(), to, lastArrivalNanos);
                 restored.timeouts = timeouts;
                 restored.isTimedOut = true;
-                restored.transmissions = sentBeforeTimeout + timeouts;
+                restored.transmissions = (long) sentBeforeTimeout + timeouts;
                 restored.lastLost = restored.transmissions;
                 for (int i = 0; i < size; i++) {
                     Segment segment = new Segment(originals[i].copyTo(to), sentNanos);

@@ -219,7 +219,7 @@ public final class DiagnosisReport {
     private static String effect(Tried tried) {
         return switch (tried.effect()) {
             case HELPED -> "helped";
-            case NOTHING -> tried.isUncertain() ? "uncertain: add seeds" : "no effect shown";
+            case NOTHING -> tried.isUncertain() ? "too few seeds" : "no effect shown";
             case WORSE -> tried.reason().isEmpty() ? "made it worse" : tried.reason();
             case REFUSED -> "rejected: " + tried.reason();
             case NOT_COMPARED -> "could not be compared";

@@ -63,7 +63,8 @@ public final class NoteText {
                         + ", so the metrics include the start-up; it must last until at least " + count + "s";
             case HIDDEN_OVERLOAD ->
                 "the runs are too short for this capacity, which may be too high: a backlog of " + upTo
-                        + Math.round(100 * note.value()) + " % of the requests would pass for noise; raise duration";
+                        + Math.round(100 * note.value()) + " % of the requests would pass for noise" + runs
+                        + "; raise duration";
             case UNSERVED ->
                 upTo + NumberFormats.significant(100 * note.value(), 3) + " % of the requests were unanswered or failed"
                         + runs + ", so " + censored(note.value());

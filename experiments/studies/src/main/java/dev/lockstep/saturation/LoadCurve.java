@@ -1,7 +1,7 @@
 package dev.lockstep.saturation;
 
-import com.google.common.collect.Maps;
 import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.Measured;
 import dev.lockstep.sweep.MetricSample;
 import java.util.LinkedHashMap;
@@ -36,12 +36,13 @@ final class LoadCurve {
                             .add(value));
         }
         MetricRegistry metrics = MetricRegistry.of(plan.scenario()).withReported(samples.keySet());
+        Map<String, Estimate> estimates = new LinkedHashMap<>();
+        samples.forEach((name, sample) ->
+                estimates.put(name, sample.estimate(metrics.require(name).unit())));
         return new LoadPoint(
                 probes.get(0).rate(),
                 probes.size(),
                 probes.stream().filter(Probe::passes).count(),
-                Maps.transformEntries(
-                        samples,
-                        (name, sample) -> sample.estimate(metrics.require(name).unit())));
+                estimates);
     }
 }
