@@ -230,7 +230,11 @@ class GuestMatrixTest {
                         .formatted(host.isServer() ? writes : "{phases: [" + writes + ", " + reads + "]}", faults)
                 + (load.isLinearizable ? "" : "checks: {linearizability: false}\n");
         String settings = defect + (condition.has(Condition.TIMEOUTS) ? " " + LogStore.TIMEOUTS : "");
-        return new Cell(defect + ", " + load, settings, fields, verdict);
+        // progress is undecided if over 1 % of the requests time out
+        Set<CheckStatus> verdicts = verdict == PASSED && condition.has(Condition.TIMEOUTS)
+                ? EnumSet.of(PASSED, UNDECIDED)
+                : EnumSet.of(verdict);
+        return new Cell(defect + ", " + load, settings, fields, verdicts);
     }
 
     private static void addFailingWrites(List<Cell> cells, GuestHost host, Victims victims, Failure failure) {
@@ -263,10 +267,11 @@ class GuestMatrixTest {
             Victims victims, Failure failure, int seconds, boolean isLimitUnreachable) {
         boolean isShort = seconds < 8;
         if (victims == Victims.EVERY_THIRD_WRITE) {
-            // a run may end while all its clients wait, or before the first success of some kind
-            return failure == Failure.HANGS || isShort ? EnumSet.of(PASSED, UNDECIDED) : EnumSet.of(PASSED);
+            // a run may have too few failures to exceed the allowance
+            return failure == Failure.HANGS || isShort ? EnumSet.of(PASSED, UNDECIDED) : EnumSet.of(UNDECIDED);
         } else if (victims == Victims.WRITE_IN_THE_FIRST_EIGHT_SECONDS) {
-            return EnumSet.of(isShort ? UNDECIDED : PASSED);
+            // the failures count unless they all precede the first success of their client
+            return isShort ? EnumSet.of(UNDECIDED) : EnumSet.of(PASSED, UNDECIDED);
         }
         boolean isNeverServed = victims == Victims.EVERY_WRITE || victims == Victims.EVERY_APPEND;
         if (!isLimitUnreachable || (isNeverServed && failure != Failure.HANGS)) {

@@ -45,7 +45,12 @@ final class ServerScorecardTest {
                 .seeds(1, 2)
                 .run();
 
-        assertThat(result.assertPassed().toString()).contains("TCP segments");
+        // the toy server serves no client while its leader is down
+        assertThat(result.toString())
+                .contains(
+                        "TCP segments",
+                        "no check failed, but UNDECIDED: some checks in 2 of 64 runs",
+                        "toy-leader-crash");
         assertThat(result.estimate("toy", "latencyP50Millis").mean())
                 .isStrictlyBetween(
                         5.0, result.estimate("raft", "latencyP50Millis").mean());

@@ -41,11 +41,11 @@ class EtcdServerTest {
     @ParameterizedTest
     @CsvSource({"0, 5000, 1", "0, 300, 0", "1, 5000, 0"})
     void onlyALeaderWhoseSyncOutlastsTheElectionTimeoutIsReplaced(int node, int fsyncMillis, int changes) {
-        assertThat(run("", WRITES, slowDisk(node, fsyncMillis))
-                        .measures()
-                        .get("leaderChanges")
-                        .intValue())
-                .isEqualTo(changes);
+        RunResult result = simulate("", WRITES, slowDisk(node, fsyncMillis));
+
+        // over 1 % of the requests may time out at the slow member
+        assertPassedExcept(result, "progress");
+        assertThat(result.measures().get("leaderChanges").intValue()).isEqualTo(changes);
     }
 
     @Test
