@@ -139,7 +139,7 @@ class RealThreadsTest {
         assertThat(busy.isValid()).isFalse();
         assertThatThrownBy(busy::assertPassed).hasMessageStartingWith("INVALID TIMINGS in 1 of 2 runs");
         assertThat(busy.toString()).startsWith("INVALID TIMINGS").containsPattern("seed 2:\\RINVALID TIMINGS");
-        assertThat(StudyResult.text(busy::printSummary)).containsPattern("\\d +invalid");
+        assertThat(StudyResult.text(busy::printSummary)).containsPattern("\\d\\*? +invalid");
         assertThatThrownBy(() -> busy.estimate(Metrics.LIVE_HEAP)).hasMessageContaining("other processes were busy");
     }
 
