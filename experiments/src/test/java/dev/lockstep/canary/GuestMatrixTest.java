@@ -340,7 +340,8 @@ class GuestMatrixTest {
                             // simulation
                             case FAILED ->
                                 "(" + checks + ") +" + (expected.size() == 1 ? "failed" : "(failed|undecided)");
-                            case UNDECIDED -> "UNDECIDED.*(" + checks + ")";
+                            case UNDECIDED ->
+                                expected.contains(PASSED) ? "UNDECIDED: progress\\R" : "UNDECIDED.*(" + checks + ")";
                             default -> "all checks held";
                         });
     }

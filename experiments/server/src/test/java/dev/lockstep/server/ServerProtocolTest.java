@@ -1,7 +1,6 @@
 package dev.lockstep.server;
 
 import static dev.lockstep.scenario.Verdicts.assertPassed;
-import static dev.lockstep.scenario.Verdicts.assertPassedExcept;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -337,8 +336,7 @@ final class ServerProtocolTest {
                         "duration=8s"),
                 1);
 
-        // requests that find no free connection fail, although no node is saturated
-        assertPassedExcept(result, "progress");
+        assertPassed(result);
         assertThat(result.operations().succeeded()).isGreaterThan(120);
     }
 

@@ -51,7 +51,10 @@ public interface ProgressLimits {
     /** Returns the same for messages that the links may retransmit. */
     double deliveryWithRetransmission();
 
-    /** Returns whether a resource of these nodes, by their run-wide ids, is known to have been saturated for a quarter of an interval. */
+    /**
+     * Returns whether a resource of these nodes, by their run-wide ids, is known to have been saturated for a quarter of an interval.
+     * Replicas with overridden hardware count only if the others form no quorum.
+     */
     boolean wasSaturated(IntStream nodes, long fromNanos, long untilNanos);
 
     /** Returns whether a client invokes its next operation only after an earlier one has completed. */

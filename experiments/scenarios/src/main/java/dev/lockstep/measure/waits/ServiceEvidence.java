@@ -198,7 +198,7 @@ public final class ServiceEvidence {
             slowestNanos = Math.max(slowestNanos, ageNanos);
         }
         client.newestServedNanos = Math.max(client.newestServedNanos, operation.startNanos);
-        client.queueOf(operation).serve(nowNanos, operation);
+        (operation.isReadOnly ? client.reads : client.writes).serve(nowNanos, operation);
     }
 
     /** Returns how long a request has waited with a quorum; negative if it was invoked without one. */
@@ -214,7 +214,9 @@ public final class ServiceEvidence {
     private void miss(long nowNanos, AwaitedOperation operation) {
         boolean isRejected =
                 nowNanos - operation.startNanos <= limits.promptFailure().toNanos();
-        if (isRejected || !client(operation.client).queueOf(operation).holds(nowNanos, operation)) {
+        Client client = client(operation.client);
+        boolean waitsItsTurn = client.reads.holds(nowNanos, operation) || client.writes.holds(nowNanos, operation);
+        if (isRejected || !waitsItsTurn) {
             missed.add(operation.startNanos / SECOND_NANOS);
         }
     }
@@ -222,7 +224,7 @@ public final class ServiceEvidence {
     /** Evaluates the condition at the end of the run. */
     public void finish(long endNanos) {
         LongPredicate isLong = nanos -> nanos > endNanos / 2 || exceedsLimit(5 * nanos);
-        LongPredicate isOverdue = nanos -> exceedsLimit(nanos) || (nanos > 2 * slowestNanos && isLong.test(nanos));
+        LongPredicate isOverdue = nanos -> exceedsLimit(nanos) || (nanos > slowestNanos && isLong.test(nanos));
         group.advanceIfPending(endNanos);
         for (Client client : clients) {
             client.gap.advanceIfPending(endNanos);
@@ -299,14 +301,10 @@ public final class ServiceEvidence {
         boolean isIntact() {
             return newestServedNanos >= intactSinceNanos;
         }
-
-        Queue queueOf(AwaitedOperation operation) {
-            return operation.isReadOnly ? reads : writes;
-        }
     }
 
     /** The latest success among requests that may queue for the same resource. */
-    private static final class Queue {
+    private final class Queue {
         private long servedNanos;
         private long latencyNanos;
 
@@ -315,9 +313,10 @@ public final class ServiceEvidence {
             latencyNanos = nowNanos - operation.startNanos;
         }
 
-        /** Returns whether a request only waits its turn: the queue has moved, and the last one served had waited half as long or more. */
+        /** Returns whether a request only waits its turn: the queue has moved, and the last one served waited long, or half as long. */
         boolean holds(long nowNanos, AwaitedOperation operation) {
-            return servedNanos >= operation.startNanos && 2 * latencyNanos >= nowNanos - operation.startNanos;
+            return servedNanos >= operation.startNanos
+                    && (exceedsLimit(5 * latencyNanos) || 2 * latencyNanos >= nowNanos - operation.startNanos);
         }
     }
 

@@ -18,6 +18,7 @@ import dev.lockstep.network.LinkOrdering;
 import dev.lockstep.protocol.OperationKind;
 import dev.lockstep.protocol.Synchrony;
 import dev.lockstep.scenario.Deployment;
+import dev.lockstep.scenario.NodeOverride;
 import dev.lockstep.scenario.ReplicaSettings;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.faults.ProtocolTimeouts;
@@ -31,8 +32,10 @@ import dev.lockstep.workload.Trace;
 import dev.lockstep.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -245,9 +248,27 @@ final class ProgressCheck implements ProgressLimits {
     @Override
     public boolean wasSaturated(IntStream nodes, long fromNanos, long untilNanos) {
         return load.get()
-                .flatMap(sampled ->
-                        sampled.saturated(nodes, kind -> true, fromNanos, untilNanos, (untilNanos - fromNanos) / 4))
+                .flatMap(sampled -> sampled.saturated(
+                        nodes.filter(node -> !isSpareWithOwnHardware(node)),
+                        kind -> true,
+                        fromNanos,
+                        untilNanos,
+                        (untilNanos - fromNanos) / 4))
                 .isPresent();
+    }
+
+    /** Such a replica may be saturated by a load that the others serve easily. */
+    private boolean isSpareWithOwnHardware(int node) {
+        BitSet uniform = new BitSet();
+        uniform.set(0, groups.one().replicas());
+        Objects.requireNonNullElse(scenario.overrides(), List.<NodeOverride>of()).stream()
+                .filter(override -> override.costs() != null || override.disk() != null)
+                .flatMap(override -> override.nodes().stream())
+                .filter(other -> groups.groupOf(other) == groups.groupOf(node))
+                .forEach(other -> uniform.clear(groups.within(other)));
+        return groups.all().isReplica(node)
+                && !uniform.get(groups.within(node))
+                && deployment.newQuorum().existsIn(uniform);
     }
 
     @Override

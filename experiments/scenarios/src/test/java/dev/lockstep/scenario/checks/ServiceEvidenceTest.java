@@ -54,6 +54,7 @@ class ServiceEvidenceTest {
                 "network.loss=0.02",
                 "groups=2; nodes=6; clients=4",
                 "faults=[slow: {node: 2, at: 1s, cpuFactor: 10000}]",
+                "overrides=[{nodes: [2], costs: {receiveMessage: 100ms}}]",
                 SPIKE
             })
     void aStoreThatNeglectsEveryTwentiethRequestDoesNotPass(String changes) {
@@ -115,18 +116,20 @@ class ServiceEvidenceTest {
             strings = {
                 "costs.receiveMessage=20ms; workload.openLoop.rate=150",
                 SPIKE,
+                SPIKE + "; overrides=[{nodes: [0, 1, 2], costs: {receiveMessage: 6ms}}]",
                 SPIKE + "; faults=[slow: {node: all, at: 100ms, lasts: 100ms, cpuFactor: 2}]"
             })
     void aCorrectStoreThatIsOverloadedPasses(String changes) {
         assertThat(progress(changes).status()).isEqualTo(CheckStatus.PASSED);
     }
 
-    @Test
-    void soDoesABacklogThatViewChangesReorder() {
+    @ParameterizedTest
+    @ValueSource(strings = {"20s", "60s", "120s"})
+    void soDoesABacklogThatViewChangesReorder(String duration) {
         String unbatched =
                 "protocol=pbft; nodes=4; clients=4; options.batching={maxRequests: 1, concurrentBatches: 1}; "
                         + "network.topology={regions: {names: [us-east-1, us-west-2, eu-west-1, ap-northeast-1]}}; "
-                        + "workload={closedLoop: {outstanding: 16}}";
+                        + "workload={closedLoop: {outstanding: 16}}; duration=" + duration;
 
         assertThat(progress(unbatched).status()).isEqualTo(CheckStatus.PASSED);
     }
