@@ -239,13 +239,14 @@
 
   <profiles>
     <profile>
-      <!-- Executes the notebooks of the project: see notebooks/README.md. -->
+      <!-- Installs the Jupyter kernel, and executes the notebooks unless notebooks.skip is set: see notebooks/README.md. -->
       <id>notebooks</id>
       <properties>
         <jupyter.directory>${maven.multiModuleProjectDirectory}/target/jupyter</jupyter.directory>
         <jupyter.install>apt-get install -y --no-install-recommends jupyter-nbconvert python3-nbclient jupyter-client</jupyter.install>
         <notebooks>notebooks/*.ipynb</notebooks>
         <notebooks.format>html</notebooks.format>
+        <notebooks.skip>false</notebooks.skip>
         <jupyter.kernel>${jupyter.directory}/kernels/lockstep</jupyter.kernel>
       </properties>
       <build>
@@ -284,8 +285,13 @@
                 </goals>
                 <configuration>
                   <target>
-                    <available property="nbconvert.is.there" file="jupyter-nbconvert" filepath="${env.PATH}"/>
-                    <fail unless="nbconvert.is.there" message="Jupyter is not installed. On Debian: ${jupyter.install}"/>
+                    <condition property="tools.are.there">
+                      <or>
+                        <istrue value="${notebooks.skip}"/>
+                        <available file="jupyter-nbconvert" filepath="${env.PATH}"/>
+                      </or>
+                    </condition>
+                    <fail unless="tools.are.there" message="Jupyter is not installed. On Debian: ${jupyter.install}"/>
                     <!-- A patched class of the Jupyter kernel, which shadows the one in its jar. -->
                     <javac srcdir="${maven.multiModuleProjectDirectory}/notebooks/kernel" destdir="${jupyter.kernel}" release="17" includeantruntime="false"/>
                     <!-- Interrupt by signal, which ends the kernel visibly. An interrupt message leaves it responding but unable to run cells. -->
@@ -308,7 +314,7 @@
   "interrupt_mode": "signal"
 }
 </echo>
-                    <echo>The kernel is ready. The notebooks are executed now, each in half a minute or more.</echo>
+                    <echo>The kernel is ready in ${jupyter.directory}.</echo>
                   </target>
                 </configuration>
               </execution>
@@ -325,6 +331,7 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
+                  <skip>${notebooks.skip}</skip>
                   <executable>jupyter-nbconvert</executable>
                   <commandlineArgs>--to ${notebooks.format} --execute --ExecutePreprocessor.timeout=1800 --output-dir=target/notebooks ${notebooks}</commandlineArgs>
                   <workingDirectory>${maven.multiModuleProjectDirectory}</workingDirectory>

@@ -1,95 +1,63 @@
 package dev.lockstep.notebook;
 
+import com.fasterxml.jackson.core.util.DefaultIndenter;
+import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
+import com.fasterxml.jackson.core.util.Separators;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A file of Jupyter, format 4: cells with text or code, and what came of executing them. */
-record Notebook(String name, JsonNode root) {
+/** A Jupyter notebook in format 4: cells with text or code, and the outputs of the code. */
+record Notebook(Path file, JsonNode root) {
 
-    private static final Path DIRECTORY = Path.of("..", "notebooks");
+    static final Path DIRECTORY = Path.of("..", "notebooks");
 
     /** The notebooks of the project. */
-    static Stream<Notebook> all() throws IOException {
+    static List<Path> files() throws IOException {
         try (Stream<Path> files = Files.list(DIRECTORY)) {
-            return files
-                    .filter(file -> file.toString().endsWith(".ipynb"))
+            return files.filter(file -> file.toString().endsWith(".ipynb"))
                     .sorted()
-                    .map(Notebook::read)
-                    .toList()
-                    .stream();
+                    .toList();
         }
     }
 
-    /** The notebook of the project with this file name. */
-    static Notebook named(String name) {
-        return read(DIRECTORY.resolve(name));
+    static Notebook read(Path file) throws IOException {
+        return new Notebook(file, new ObjectMapper().readTree(file.toFile()));
     }
 
-    /** A notebook with these cells of code. */
-    static Notebook ofCells(String... sources) {
-        var root = new ObjectMapper().createObjectNode();
-        var cells = root.putArray("cells");
-        for (String source : sources) {
-            cells.addObject().put("cell_type", "code").putArray("source").add(source);
-        }
-        return new Notebook("planted", root);
+    /** Writes the file in Jupyter's layout, so that saving it there changes no other lines. */
+    void write() throws IOException {
+        var indenter = new DefaultIndenter(" ", "\n");
+        Separators separators = Separators.createDefaultInstance()
+                .withObjectFieldValueSpacing(Separators.Spacing.AFTER)
+                .withObjectEmptySeparator("")
+                .withArrayEmptySeparator("");
+        var layout = new DefaultPrettyPrinter(separators)
+                .withObjectIndenter(indenter)
+                .withArrayIndenter(indenter);
+        Files.writeString(file, new ObjectMapper().writer(layout).writeValueAsString(root) + "\n");
     }
 
-    /** Source code of the cells with code. */
-    List<String> code() {
-        List<String> sources = new ArrayList<>();
-        for (JsonNode cell : codeCells()) {
-            StringBuilder source = new StringBuilder();
-            cell.get("source").forEach(line -> source.append(line.textValue()));
-            sources.add(source.toString());
-        }
-        return sources;
-    }
-
-    /**
-     * This notebook with a further cell behind the first one that contains a text.
-     *
-     * @throws IllegalArgumentException if none does
-     */
-    Notebook withCellBehind(String text, String cell) {
-        List<String> sources = code();
-        for (int i = 0; i < sources.size(); i++) {
-            if (sources.get(i).contains(text)) {
-                sources.add(i + 1, cell);
-                return ofCells(sources.toArray(String[]::new));
-            }
-        }
-        throw new IllegalArgumentException("text=" + text + " must be in a cell of " + name);
-    }
-
-    /** The cells with code. */
-    List<JsonNode> codeCells() {
-        List<JsonNode> cells = new ArrayList<>();
+    List<ObjectNode> codeCells() {
+        List<ObjectNode> cells = new ArrayList<>();
         for (JsonNode cell : root.get("cells")) {
             if (cell.get("cell_type").textValue().equals("code")) {
-                cells.add(cell);
+                cells.add((ObjectNode) cell);
             }
         }
         return cells;
     }
 
-    @Override
-    public String toString() {
-        return name;
-    }
-
-    private static Notebook read(Path file) {
-        try {
-            return new Notebook(file.getFileName().toString(), new ObjectMapper().readTree(file.toFile()));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    /** Reads a multi-line field, which is either a string or a list of lines. */
+    static String text(JsonNode field) {
+        StringBuilder text = new StringBuilder(field.asText());
+        field.forEach(line -> text.append(line.asText()));
+        return text.toString();
     }
 }

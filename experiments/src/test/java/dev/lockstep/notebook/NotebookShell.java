@@ -1,18 +1,36 @@
 package dev.lockstep.notebook;
 
+import java.awt.Image;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import jdk.jshell.EvalException;
 import jdk.jshell.JShell;
 import jdk.jshell.JShellException;
+import jdk.jshell.Snippet.Kind;
 import jdk.jshell.Snippet.Status;
+import jdk.jshell.Snippet.SubKind;
 import jdk.jshell.SnippetEvent;
 import jdk.jshell.SourceCodeAnalysis.CompletionInfo;
+import jdk.jshell.execution.DirectExecutionControl;
+import jdk.jshell.spi.ExecutionControl;
+import jdk.jshell.spi.ExecutionControlProvider;
+import jdk.jshell.spi.ExecutionEnv;
+import org.jspecify.annotations.Nullable;
+import org.knowm.xchart.BitmapEncoder;
+import org.knowm.xchart.BitmapEncoder.BitmapFormat;
+import org.knowm.xchart.internal.chartpart.Chart;
 
 /**
  * Runs cells as a Java kernel does: snippet by snippet, in one JShell. The snippets run in this JVM, on the class path of
@@ -20,70 +38,117 @@ import jdk.jshell.SourceCodeAnalysis.CompletionInfo;
  */
 final class NotebookShell implements AutoCloseable {
 
-    private final JShell shell = JShell.builder().executionEngine("local").build();
+    private static final Pattern CHART =
+            Pattern.compile("(?m)^\\s*(org\\.knowm\\.xchart\\.)?BitmapEncoder\\.getBufferedImage(?=\\()");
+
+    private final Engine engine = new Engine();
+    private final JShell shell =
+            JShell.builder().executionEngine(engine, Map.of()).build();
+    private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
+    private final List<Output> outputs = new ArrayList<>();
 
     NotebookShell() {
         shell.addToClasspath(System.getProperty("java.class.path"));
-        // the Jupyter kernel predefines this method; here it prints what would be displayed
-        evaluate("void display(String type, Object content) { System.out.println(type + \" \" + content); }");
+        // The Jupyter kernel predefines display. Here it calls back through an array that both sides can reach.
+        evaluate("java.util.function.BiConsumer[] $display;");
+        evaluate("void display(String type, Object content) { $display[0].accept(type, content); }");
+        connectDisplay();
+    }
+
+    private void connectDisplay() {
+        BiConsumer<String, Object> display = (type, content) -> add(Output.displayed(type, content.toString()));
+        evaluate("$display = new java.util.function.BiConsumer[1];");
+        ((Object[]) engine.result)[0] = display;
     }
 
     /**
-     * What came of a cell.
+     * Runs a cell.
      *
-     * @param value the value of its last snippet, as JShell shows it; empty if it has none
-     * @param printed what it printed
-     */
-    record Output(String value, String printed) {}
-
-    /**
-     * Runs a notebook to its end.
-     *
-     * @return what came of each cell with code
+     * @return what it printed to standard output or displayed, and then its value if it ends with an expression
      * @throws AssertionError if a snippet is rejected or throws
      */
-    static List<Output> run(Notebook notebook) {
-        List<Output> outputs = new ArrayList<>();
-        try (NotebookShell shell = new NotebookShell()) {
-            for (String cell : notebook.code()) {
-                outputs.add(shell.run(cell));
-            }
-        }
-        return outputs;
-    }
-
-    private Output run(String cell) {
+    List<Output> run(String cell) {
+        outputs.clear();
         PrintStream out = System.out;
-        ByteArrayOutputStream printed = new ByteArrayOutputStream();
         System.setOut(new PrintStream(printed, true, StandardCharsets.UTF_8));
         try {
-            String value = "";
             String rest = cell;
-            while (!rest.isBlank()) {
+            while (hasCode(rest)) {
                 CompletionInfo next = shell.sourceCodeAnalysis().analyzeCompletion(rest);
                 // what is not complete has no source of its own, and is rejected as it stands
                 String snippet = next.completeness().isComplete() ? next.source() : rest;
-                value = evaluate(snippet);
                 rest = next.completeness().isComplete() ? next.remaining() : "";
+                if (hasCode(rest)) {
+                    evaluate(snippet);
+                } else {
+                    show(snippet);
+                }
             }
-            return new Output(value, printed.toString(StandardCharsets.UTF_8));
+            flush();
+            return List.copyOf(outputs);
         } finally {
             System.setOut(out);
         }
     }
 
-    private String evaluate(String snippet) {
-        String value = "";
-        for (SnippetEvent event : shell.eval(snippet)) {
+    private static boolean hasCode(String source) {
+        return source.lines().map(String::strip).anyMatch(line -> !line.isEmpty() && !line.startsWith("//"));
+    }
+
+    /** Shows the value of a snippet. An image does not say what it shows, so the chart is evaluated instead. */
+    private void show(String snippet) {
+        Matcher call = CHART.matcher(snippet);
+        boolean isChart = call.find() && !hasCode(snippet.substring(0, call.start()));
+        Object value = evaluate(isChart ? snippet.substring(call.end()) : snippet);
+        if (isChart) {
+            add(draw((Chart<?, ?>) value));
+        } else if (value instanceof Image) {
+            throw new AssertionError("an image must come from BitmapEncoder.getBufferedImage(chart):\n" + snippet);
+        } else if (value != null) {
+            add(Output.displayed("text/plain", value.toString()));
+        }
+    }
+
+    private static Output draw(Chart<?, ?> chart) {
+        try {
+            return Output.chart(ChartDescription.of(chart), BitmapEncoder.getBitmapBytes(chart, BitmapFormat.PNG));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void add(Output output) {
+        flush();
+        outputs.add(output);
+    }
+
+    private void flush() {
+        if (printed.size() > 0) {
+            outputs.add(Output.printed(printed.toString(StandardCharsets.UTF_8)));
+            printed.reset();
+        }
+    }
+
+    /** Returns the value of an expression, or null for a declaration, assignment or statement. */
+    private @Nullable Object evaluate(String snippet) {
+        List<SnippetEvent> events = shell.eval(snippet);
+        for (SnippetEvent event : events) {
             if (event.exception() != null) {
                 throw new AssertionError("throws " + text(event.exception()) + ":\n" + snippet, event.exception());
             }
             if (event.status() != Status.VALID && event.status() != Status.OVERWRITTEN) {
                 throw new AssertionError(event.status() + ": " + problems(event) + ":\n" + snippet);
             }
-            value = event.value() == null ? "" : event.value();
         }
-        return value;
+        SubKind kind = events.get(0).snippet().subKind();
+        if (kind.kind() == Kind.IMPORT) {
+            // An import with a wildcard resets the variables.
+            connectDisplay();
+        }
+        return switch (kind) {
+            case VAR_VALUE_SUBKIND, TEMP_VAR_EXPRESSION_SUBKIND, OTHER_EXPRESSION_SUBKIND -> engine.result;
+            default -> null;
+        };
     }
 
     private static String text(JShellException exception) {
@@ -101,5 +166,27 @@ final class NotebookShell implements AutoCloseable {
     @Override
     public void close() {
         shell.close();
+    }
+
+    /** Runs snippets in the calling thread, and keeps the last result as an object; JShell reports only a string. */
+    private static final class Engine extends DirectExecutionControl implements ExecutionControlProvider {
+
+        private @Nullable Object result;
+
+        @Override
+        protected String invoke(Method snippet) throws ReflectiveOperationException {
+            result = snippet.invoke(null);
+            return "";
+        }
+
+        @Override
+        public String name() {
+            return "notebook";
+        }
+
+        @Override
+        public ExecutionControl generate(ExecutionEnv environment, Map<String, String> parameters) {
+            return this;
+        }
     }
 }

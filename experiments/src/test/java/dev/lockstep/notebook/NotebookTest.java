@@ -3,37 +3,20 @@ package dev.lockstep.notebook;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lockstep.notebook.NotebookShell.Output;
 import java.io.IOException;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
+/** Executes the notebooks and checks that their stored outputs are current. {@code -Doutputs=rewrite} updates them. */
 @Tag("slow")
 @Tag("full")
 class NotebookTest {
 
-    static Stream<Notebook> notebooks() throws IOException {
-        return Notebook.all();
-    }
-
-    @ParameterizedTest
-    @MethodSource("notebooks")
-    void aNotebookIsKeptWithoutOutputs(Notebook notebook) {
-        assertThat(notebook.codeCells()).isNotEmpty().allSatisfy(cell -> {
-            assertThat(cell.get("outputs")).isEmpty();
-            assertThat(cell.get("execution_count").isNull()).isTrue();
-        });
-    }
-
-    /** The worked study takes minutes, so only the build of the site executes it, and {@code .ci/site} checks its conclusions. */
     @Test
     void everyNotebookIsExecutedByATest() throws IOException {
-        assertThat(notebooks().map(Notebook::name))
+        assertThat(Notebook.files().stream().map(file -> file.getFileName().toString()))
                 .as("add a test that runs the new notebook, and then list it here")
                 .containsExactly(
                         "cost-of-agreement.ipynb",
@@ -45,25 +28,25 @@ class NotebookTest {
     }
 
     @Test
-    void theThreeProtocolsHaveTheMessageDelaysThatTheTextStates() {
-        String delaysPerOperation = """
-                for (String protocol : protocols) {
-                    var median = result.where("protocol", protocol).where("delay", 50).estimate(Metrics.LATENCY_P50);
-                    System.out.println(protocol + " takes " + Math.round(median.mean() / 50));
-                }""";
-
-        List<Output> outputs = NotebookShell.run(
-                Notebook.named("three-protocols.ipynb").withCellBehind("XYChart chart =", delaysPerOperation));
-
-        assertThat(charts(outputs)).isEqualTo(1);
-        assertThat(printed(outputs)).contains("leader crash", "gossip takes 2", "raft takes 4", "pbft takes 5");
+    void theCostOfAgreementReachesItsStoredConclusions() throws IOException {
+        assertThat(Output.content(execute("cost-of-agreement.ipynb")))
+                .isNotBlank()
+                .doesNotContain("FAILED");
     }
 
     @Test
-    void aFailingSeedIsReplayedShrunkExplainedAndFixed() {
-        List<Output> outputs = NotebookShell.run(Notebook.named("failing-seed.ipynb"));
+    void theThreeProtocolsHaveTheMessageDelaysThatTheTextStates() throws IOException {
+        List<Output> outputs = execute("three-protocols.ipynb");
 
-        assertThat(printed(outputs))
+        assertThat(charts(outputs)).isEqualTo(1);
+        assertThat(Output.content(outputs)).contains("leader crash", "gossip takes 2", "raft takes 4", "pbft takes 5");
+    }
+
+    @Test
+    void aFailingSeedIsReplayedShrunkExplainedAndFixed() throws IOException {
+        List<Output> outputs = execute("failing-seed.ipynb");
+
+        assertThat(Output.content(outputs))
                 .containsSubsequence(
                         "violation of reads-are-current",
                         "reproduced: true",
@@ -76,26 +59,21 @@ class NotebookTest {
     }
 
     @Test
-    void aScenarioRunsInVirtualTimeAndOnRealThreads() {
-        List<Output> outputs = NotebookShell.run(Notebook.named("real-threads.ipynb"));
+    void aScenarioRunsInVirtualTimeAndOnRealThreads() throws IOException {
+        List<Output> outputs = execute("real-threads.ipynb");
 
         assertThat(charts(outputs)).isEqualTo(1);
-        assertThat(printed(outputs))
+        assertThat(Output.content(outputs))
                 .contains("simulated: checks PASSED", "real threads: checks", "latency p99")
                 .doesNotContain("FAILED");
     }
 
     @Test
-    void theFirstSimulationRunsAndShowsItsPictures() {
-        Notebook notebook = Notebook.named("first-simulation.ipynb");
-        // a tenth of the load makes it quick
-        String fewerOperations =
-                "scenario = ScenarioTree.of(scenario).with(List.of(\"workload.openLoop.rate=100\")).bind();";
-
-        List<Output> outputs = NotebookShell.run(notebook.withCellBehind("Scenario scenario =", fewerOperations));
+    void theFirstSimulationRunsAndShowsItsPictures() throws IOException {
+        List<Output> outputs = execute("first-simulation.ipynb");
 
         assertThat(charts(outputs)).isEqualTo(4);
-        String printed = printed(outputs);
+        String printed = Output.content(outputs);
         assertThat(printed).contains("all checks held", "leads in term 1");
         List<String> fingerprints = printed.lines()
                 .filter(line -> line.startsWith("seed "))
@@ -106,57 +84,65 @@ class NotebookTest {
     }
 
     @Test
-    void thePicturesOfASweepAreDrawnFromItsFile() {
-        Notebook notebook = Notebook.named("sweep-pictures.ipynb");
-
-        List<Output> outputs = NotebookShell.run(notebook.withCellBehind("String seeds =", "seeds = \"1..2\";"));
+    void thePicturesOfASweepAreDrawnFromItsFile() throws IOException {
+        List<Output> outputs = execute("sweep-pictures.ipynb");
 
         assertThat(charts(outputs)).isEqualTo(3);
-        assertThat(outputs).extracting(Output::printed).contains("24 runs\n");
+        assertThat(Output.content(outputs)).contains("240 runs\n").doesNotContain("unreliable");
     }
 
     @Test
     void cellsSeeWhatEarlierOnesDeclared() {
-        List<Output> outputs = NotebookShell.run(
-                Notebook.ofCells("import java.util.*;\nint twice(int i) {\n    return 2 * i;\n}", "twice(21)"));
-        assertThat(outputs).extracting(Output::value).containsExactly("", "42");
+        List<Output> outputs = run("import java.util.*;\nint twice(int i) {\n    return 2 * i;\n}", "twice(21)");
+        assertThat(Output.content(outputs)).isEqualTo("text/plain 42\n");
     }
 
     @Test
     void aSnippetThatIsRejectedIsFound() {
-        assertThatThrownBy(() -> NotebookShell.run(Notebook.ofCells("int one = 1;\nlong two = missing();")))
+        assertThatThrownBy(() -> run("int one = 1;\nlong two = missing();"))
                 .isInstanceOf(AssertionError.class)
                 .hasMessageContainingAll("REJECTED", "missing()", "long two");
     }
 
     @Test
     void aSnippetThatThrowsIsFound() {
-        assertThatThrownBy(() -> NotebookShell.run(Notebook.ofCells("\"abc\".charAt(3);")))
+        assertThatThrownBy(() -> run("\"abc\".charAt(3);"))
                 .isInstanceOf(AssertionError.class)
                 .hasMessageContainingAll("IndexOutOfBounds", "charAt(3)");
     }
 
     @Test
     void aSnippetThatIsNotCompleteIsFound() {
-        assertThatThrownBy(() -> NotebookShell.run(Notebook.ofCells("for (int i = 0; i < 3; i++) {")))
+        assertThatThrownBy(() -> run("for (int i = 0; i < 3; i++) {"))
                 .isInstanceOf(AssertionError.class)
                 .hasMessageContaining("REJECTED");
     }
 
     @Test
     void aMethodThatNeedsWhatNobodyDeclaresIsFound() {
-        assertThatThrownBy(() -> NotebookShell.run(Notebook.ofCells("int f() { return g(); }")))
+        assertThatThrownBy(() -> run("int f() { return g(); }"))
                 .isInstanceOf(AssertionError.class)
                 .hasMessageContaining("RECOVERABLE");
     }
 
-    private static long charts(List<Output> outputs) {
-        return outputs.stream()
-                .filter(output -> output.value().startsWith("BufferedImage@"))
-                .count();
+    @Test
+    void anImageThatCannotBeComparedIsFound() {
+        assertThatThrownBy(() -> run("new java.awt.image.BufferedImage(1, 1, 1)"))
+                .isInstanceOf(AssertionError.class)
+                .hasMessageContaining("an image must come from");
     }
 
-    private static String printed(List<Output> outputs) {
-        return outputs.stream().map(Output::printed).collect(Collectors.joining());
+    private static List<Output> execute(String name) throws IOException {
+        return StoredOutputs.check(Notebook.DIRECTORY.resolve(name), "rewrite".equals(System.getProperty("outputs")));
+    }
+
+    private static List<Output> run(String... cells) {
+        try (NotebookShell shell = new NotebookShell()) {
+            return Stream.of(cells).flatMap(cell -> shell.run(cell).stream()).toList();
+        }
+    }
+
+    private static long charts(List<Output> outputs) {
+        return outputs.stream().filter(Output::isChart).count();
     }
 }
