@@ -19,23 +19,27 @@
   </licenses>
 
   <modules>
-    <module>experiments/parent</module>
+    <module>experiments/distribution/parent</module>
     <module>sim-kernel</module>
     <module>sim-kernel/application</module>
     <module>sim-kernel/threads</module>
     <module>network-models/values</module>
     <module>network-models</module>
     <module>protocols</module>
-    <module>experiments/version</module>
-    <module>experiments/scenarios</module>
-    <module>experiments/studies</module>
+    <module>experiments/distribution/version</module>
+    <module>experiments/run</module>
+    <module>experiments/benchmark</module>
+    <module>experiments/explain</module>
+    <module>experiments/search</module>
+    <module>experiments/distribution/scenarios</module>
+    <module>experiments/distribution/studies</module>
     <module>experiments/property-tests</module>
     <module>experiments/server</module>
     <module>experiments/real</module>
     <module>experiments/reports</module>
     <module>experiments/lab</module>
     <module>experiments</module>
-    <module>experiments/bom</module>
+    <module>experiments/distribution/bom</module>
     <module>experiments/distribution</module>
   </modules>
 
@@ -176,7 +180,7 @@
     <snakeyaml.oldest>1.33</snakeyaml.oldest>
   </properties>
 
-  <!-- lockstep-bom inherits these. A library that production code may have belongs in experiments/parent/pom.xml. -->
+  <!-- lockstep-bom inherits these. A library that production code may have belongs in experiments/distribution/parent/pom.xml. -->
   <dependencyManagement>
     <dependencies>
       <dependency>
@@ -219,6 +223,26 @@
       <dependency>
         <groupId>dev.lockstep</groupId>
         <artifactId>version</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.lockstep</groupId>
+        <artifactId>run</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.lockstep</groupId>
+        <artifactId>explain</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.lockstep</groupId>
+        <artifactId>benchmark</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.lockstep</groupId>
+        <artifactId>search</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -371,7 +395,7 @@
               <configuration>
                 <sources>
                   <source>${maven.multiModuleProjectDirectory}/sim-kernel/src/fixtures/java</source>
-                  <source>${maven.multiModuleProjectDirectory}/experiments/scenarios/src/fixtures/java</source>
+                  <source>${maven.multiModuleProjectDirectory}/experiments/run/src/fixtures/java</source>
                 </sources>
               </configuration>
             </execution>

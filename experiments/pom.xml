@@ -8,7 +8,7 @@
     <groupId>dev.lockstep</groupId>
     <artifactId>lockstep-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
-    <relativePath>parent/pom.xml</relativePath>
+    <relativePath>distribution/parent/pom.xml</relativePath>
   </parent>
 
   <artifactId>experiments</artifactId>
@@ -222,7 +222,7 @@
             <id>fixtures</id>
             <configuration>
               <sources combine.children="append">
-                <source>${maven.multiModuleProjectDirectory}/experiments/studies/src/fixtures/java</source>
+                <source>${maven.multiModuleProjectDirectory}/experiments/benchmark/src/fixtures/java</source>
                 <source>${maven.multiModuleProjectDirectory}/experiments/property-tests/src/fixtures/java</source>
                 <source>${maven.multiModuleProjectDirectory}/experiments/reports/src/fixtures/java</source>
                 <source>${maven.multiModuleProjectDirectory}/experiments/server/src/fixtures/java</source>

@@ -8,7 +8,7 @@
     <groupId>dev.lockstep</groupId>
     <artifactId>lockstep-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
-    <relativePath>../parent/pom.xml</relativePath>
+    <relativePath>../distribution/parent/pom.xml</relativePath>
   </parent>
 
   <artifactId>lab</artifactId>
@@ -59,7 +59,7 @@
             <id>fixtures</id>
             <configuration>
               <sources combine.children="append">
-                <source>${maven.multiModuleProjectDirectory}/experiments/studies/src/fixtures/java</source>
+                <source>${maven.multiModuleProjectDirectory}/experiments/benchmark/src/fixtures/java</source>
               </sources>
             </configuration>
           </execution>

@@ -8,7 +8,7 @@
     <groupId>dev.lockstep</groupId>
     <artifactId>lockstep-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
-    <relativePath>../../experiments/parent/pom.xml</relativePath>
+    <relativePath>../../experiments/distribution/parent/pom.xml</relativePath>
   </parent>
 
   <artifactId>application</artifactId>

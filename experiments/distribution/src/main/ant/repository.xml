@@ -39,8 +39,8 @@
       <regexpmapper from="([^/]+)/pom\.xml$" to="\1-${project.version}.pom" handledirsep="true"/>
     </unzip>
     <copy file="${basedir}/../../pom.xml" tofile="${flat}/lockstep-${project.version}.pom"/>
-    <copy file="${basedir}/../parent/pom.xml" tofile="${flat}/lockstep-parent-${project.version}.pom"/>
-    <copy file="${basedir}/../bom/pom.xml" tofile="${flat}/lockstep-bom-${project.version}.pom"/>
+    <copy file="${basedir}/parent/pom.xml" tofile="${flat}/lockstep-parent-${project.version}.pom"/>
+    <copy file="${basedir}/bom/pom.xml" tofile="${flat}/lockstep-bom-${project.version}.pom"/>
     <copy-jars suffix="-sources"/>
   </target>
 

@@ -52,7 +52,7 @@
         <include>experiments/src/test/resources/tla/*.tla</include>
         <include>sim-kernel/threads/src/main/resources/dev/lockstep/threads/loader/rejected-calls.txt</include>
         <include>sim-kernel/threads/src/test/resources/dev/lockstep/threads/loader/differences.txt</include>
-        <include>experiments/studies/src/main/resources/dev/lockstep/bench/standard-suite.yaml</include>
+        <include>experiments/benchmark/src/main/resources/dev/lockstep/bench/standard-suite.yaml</include>
         <include>experiments/server/src/main/resources/dev/lockstep/server/services/*.yaml</include>
       </includes>
       <!-- The site is built from a checkout. -->

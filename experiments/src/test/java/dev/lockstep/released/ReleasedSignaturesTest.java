@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.lockstep.check.Undecided;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -16,6 +19,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ReleasedSignaturesTest {
 
+    /** The modules that contain the classes of an artifact that only names its dependencies. */
+    private static final Map<String, List<String>> PARTS = Map.of(
+            "experiments/distribution/scenarios", List.of("experiments/run", "experiments/explain"),
+            "experiments/distribution/studies", List.of("experiments/benchmark", "experiments/search"));
+
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -25,8 +33,8 @@ class ReleasedSignaturesTest {
                 "network-models/values",
                 "network-models",
                 "protocols",
-                "experiments/scenarios",
-                "experiments/studies",
+                "experiments/distribution/scenarios",
+                "experiments/distribution/studies",
                 "experiments/property-tests",
                 "experiments/server",
                 "experiments/real",
@@ -36,12 +44,17 @@ class ReleasedSignaturesTest {
             })
     void publicSignaturesStay(String module) throws IOException {
         ReleasedList released = ReleasedList.read("api/" + Path.of(module).getFileName());
-        SortedSet<String> present = Signatures.of(Path.of("..").resolve(module), released.lines());
+        SortedSet<String> present = new TreeSet<>();
+        List<Class<?>> types = new ArrayList<>();
+        for (String part : PARTS.getOrDefault(module, List.of(module))) {
+            present.addAll(Signatures.of(Path.of("..", part), released.lines()));
+            types.addAll(Signatures.types(Path.of("..", part)));
+        }
         assertThat(present)
                 .as("new in a released type that others implement, whose code would no longer compile: give it a"
                         + " default")
                 .noneMatch(line -> asksMore(line, released.lines()));
-        assertThat(Signatures.types(Path.of("..").resolve(module)).stream()
+        assertThat(types.stream()
                         .flatMap(type -> Stream.of(type.getNestMembers()))
                         .filter(type -> Signatures.isWidened(type, released.lines())))
                 .as("released records with a new component: add a method, a metric or a new type instead")

@@ -163,8 +163,17 @@ class RoundTripTest {
     void everyFileFormatIsCovered() throws IOException {
         Pattern declaration = Pattern.compile("new (?:FileFormat|FormatHeader)\\(\\s*\"lockstep-([\\w-]+)\"");
         Set<String> declared = new TreeSet<>();
-        for (String module :
-                List.of(".", "lab", "real", "reports", "scenarios", "server", "studies", "../network-models/values")) {
+        for (String module : List.of(
+                ".",
+                "lab",
+                "real",
+                "reports",
+                "server",
+                "run",
+                "explain",
+                "benchmark",
+                "search",
+                "../network-models/values")) {
             try (Stream<Path> files = Files.walk(Path.of(module, "src/main/java"))) {
                 for (Path file : files.filter(Files::isRegularFile).toList()) {
                     declaration
