@@ -134,6 +134,8 @@ class HelpTopicsTest {
         "options.reads.mode,READ_INDEX,raft.md",
         "raft,heartbeatInterval,raft.md",
         "undecided,reached no conclusion,checking.md",
+        "progress,whether clients waited too long,progress.md",
+        "client-starved,no success for longer than the limit,progress.md",
         "network.loss,probability,network.md",
         "faults[0].crash.restartAfter,faults.crash.restartAfter,faults.md",
         "linearizability,linearizability,checking.md",

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class ExcuseTableTest {
 
-    private static final Path PAGE = Path.of("../docs/reference/checking.md");
+    private static final Path PAGE = Path.of("../docs/reference/progress.md");
     private static final String BEGIN = "<!-- Generated from the enum Excuse by ExcuseTableTest. -->\n";
     private static final String END = "\n### Saturation\n";
 
@@ -25,11 +25,11 @@ class ExcuseTableTest {
                 + "\nUnder these excuses no service is owed, so a run that recovers **can pass**:\n\n" + table(false)
                 + "\nWith these, a bug is still possible, so the check is **undecided**:\n\n" + table(true)
                 + page.substring(page.indexOf(END));
-        Path current = Files.writeString(Path.of("target/checking.md"), expected);
+        Path current = Files.writeString(Path.of("target/progress.md"), expected);
 
         assertThat(page)
                 .withFailMessage(
-                        "docs/reference/checking.md is out of date: replace it with %s", current.toAbsolutePath())
+                        "docs/reference/progress.md is out of date: replace it with %s", current.toAbsolutePath())
                 .isEqualTo(expected);
     }
 
