@@ -6,7 +6,7 @@
  * <pre>{@code
  * @Domain(LockstepDomain.class)
  * class RaftSafetyTest {
- *     @Property(tries = 50)
+ *     @Property(tries = 200)
  *     void noFaultsBreakSafety(@ForAll @Simulated(protocol = "raft") Scenario scenario, @ForAll long seed) {
  *         Simulations.check(scenario, seed);
  *     }
