@@ -28,8 +28,7 @@ import jdk.jshell.spi.ExecutionControl;
 import jdk.jshell.spi.ExecutionControlProvider;
 import jdk.jshell.spi.ExecutionEnv;
 import org.jspecify.annotations.Nullable;
-import org.knowm.xchart.BitmapEncoder;
-import org.knowm.xchart.BitmapEncoder.BitmapFormat;
+import org.knowm.xchart.ChartEncoder;
 import org.knowm.xchart.internal.chartpart.Chart;
 
 /**
@@ -111,7 +110,7 @@ final class NotebookShell implements AutoCloseable {
 
     private static Output draw(Chart<?, ?> chart) {
         try {
-            return Output.chart(ChartDescription.of(chart), BitmapEncoder.getBitmapBytes(chart, BitmapFormat.PNG));
+            return Output.chart(ChartDescription.of(chart), ChartEncoder.getBytes(chart, "png"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -50,11 +50,11 @@ class NotebookTest {
                 .containsSubsequence(
                         "violation of reads-are-current",
                         "reproduced: true",
-                        "steps left",
+                        "2 faults left",
                         "the clock of node 0 runs 50 % slow",
                         "reads-are-current is violated",
                         "text/html <iframe",
-                        "violations in the counterexample: 0",
+                        "violations in the counterexample: 1 with leases, 0 with ReadIndex",
                         "10 runs with ReadIndex: PASSED");
     }
 
@@ -65,6 +65,8 @@ class NotebookTest {
         assertThat(charts(outputs)).isEqualTo(1);
         assertThat(Output.content(outputs))
                 .contains("simulated: checks PASSED", "real threads: checks", "latency p99")
+                .containsPattern("allocation per replica, B/op +[1-9]")
+                .containsPattern("heap per replica, MiB +\\d")
                 .doesNotContain("FAILED");
     }
 
