@@ -47,6 +47,7 @@
         <include>%regex[experiments/examples/(?!.*/(target|lockstep-out)/)(.+/)?(pom[.]xml|README[.]md|[^/]+[.]yaml|(src|found)/.+)]</include>
         <include>experiments/README.md</include>
         <include>experiments/peers/README.md</include>
+        <include>experiments/src/main/java/dev/lockstep/catalog/CostOfAgreement.java</include>
         <include>experiments/property-tests/src/test/java/dev/lockstep/cluster/Figure8Test.java</include>
         <include>experiments/src/test/resources/dev/lockstep/validation/etcd-capacity.csv</include>
         <include>experiments/src/test/resources/tla/*.tla</include>

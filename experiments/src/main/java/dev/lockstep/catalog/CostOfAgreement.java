@@ -1,19 +1,21 @@
 package dev.lockstep.catalog;
 
+import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 
 import dev.lockstep.experiment.CapacityResult;
 import dev.lockstep.experiment.CellSelection;
 import dev.lockstep.experiment.Experiment;
 import dev.lockstep.experiment.ExperimentResult;
+import dev.lockstep.experiment.RealThreads;
 import dev.lockstep.experiment.RealThreadsResult;
 import dev.lockstep.experiment.Study;
 import dev.lockstep.fault.Faults;
 import dev.lockstep.metric.Metrics;
-import dev.lockstep.network.NetworkConfig;
 import dev.lockstep.network.Networks;
+import dev.lockstep.pbft.BatchingOptions;
+import dev.lockstep.pbft.PbftOptions;
 import dev.lockstep.protocol.Metric;
-import dev.lockstep.raft.InitialState;
 import dev.lockstep.raft.RaftOptions;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioBuilder;
@@ -21,158 +23,170 @@ import dev.lockstep.sweep.Estimate;
 import dev.lockstep.workload.OpenLoop;
 import dev.lockstep.workload.Workloads;
 import java.util.List;
-import java.util.Locale;
+import java.util.function.BiPredicate;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 
 /**
- * What does agreement cost? Raft, PBFT and gossip get the same writes, with 4 to 64 nodes, on a LAN and across three regions.
- * Each method asks one question, and takes the numbers of its conclusion from the result.
+ * What does agreement cost? Each section runs an experiment, makes a claim, and tests it against the result. If you change a
+ * parameter so that a claim no longer holds, the study withholds the claim and fails.
  */
 public final class CostOfAgreement {
 
-    private static final List<String> PROTOCOLS = List.of("raft", "pbft", "gossip");
-    private static final NetworkConfig REGIONS = Networks.regions("us-east-1", "us-west-2", "eu-west-1");
-
     private CostOfAgreement() {}
 
-    /** Prints the conclusions and writes {@code cost-of-agreement.html}. */
+    /** Prints the claims and writes {@code cost-of-agreement.html}. */
     public static void main(String[] args) {
-        Study study = Study.titled("Raft, PBFT and gossip");
+        Study study = Study.titled("The cost of agreement");
         study = capacity(study);
+        study = batching(study);
         study = latency(study);
         study = failover(study);
         study = convergence(study);
         jvmCost(study).printSummary().report("cost-of-agreement.html").assertPassed();
     }
 
-    /** A batch costs Raft O(n) messages, and PBFT O(n²). Gossip answers before it replicates, and so reaches the search limit. */
+    /** How many writes can a cluster sustain, if it agrees on each separately? */
     public static Study capacity(Study study) {
-        CapacityResult result = grid(protocols(scenario -> scenario.workload(writes(1_000))))
-
-                // with 64 PBFT replicas, a second passes until throughput has reached the offered load
-                .vary("window.from", "1.5s")
-                .threshold("latency.p99<2s")
-                .capacity(0.1, 4_000);
-        Function<CapacityResult.Selection, String> rate = cell -> cell.findEstimate()
-                .map(CostOfAgreement::mean)
-                .orElseGet(() -> "at least " + Math.round(cell.atLeast().orElse(0)));
-        CapacityResult.Selection lan = result.where("links", "lan");
-        return study.section(
-                "Capacity",
-                "Writes per second on the LAN, with 4 and 64 nodes and 200 us of CPU per message: "
-                        + each(name -> rate.apply(lan.arm(name).where("nodes", 4)) + " and "
-                                + rate.apply(lan.arm(name).where("nodes", 64))),
-                result);
+        CapacityResult result = capacityWithBatchesOf(1);
+        String claim = """
+                Without batching, more nodes sustain fewer writes. The leader can handle about 5,000 messages/s. \
+                With n nodes, a write costs Raft's leader little more than n + 1: the request, the reply and a copy \
+                for each follower. PBFT adds two rounds of votes, which makes 4n - 2.""";
+        Predicate<CapacityResult.Selection> fits = cell -> {
+            int n = cell.scenario().nodes();
+            // under load, one acknowledgement of a Raft follower covers many writes
+            int messages = cell.scenario().protocol().equals("raft") ? n + 1 : 4 * n - 2;
+            return isNear(cell.estimate(), 5_000.0 / messages, 0.1);
+        };
+        return study.claim(
+                "Capacity", claim, result, () -> result.cells().stream().allMatch(fits));
     }
 
-    /** Until queues form, latency is a number of message delays: two for gossip, four for Raft and five for PBFT. */
+    /** And if it agrees on many writes at once, as both protocols do by default? */
+    public static Study batching(Study study) {
+        CapacityResult result = capacityWithBatchesOf(256);
+        String claim = """
+                With batching, Raft and PBFT come within 25 % of 2,500 writes/s at these sizes. Nodes exchange their \
+                messages once per batch, so a write costs the leader little more than the request and the reply.""";
+        Predicate<CapacityResult.Selection> fits = cell -> isNear(cell.estimate(), 2_500, 0.25);
+        return study.claim(
+                "Batching", claim, result, () -> result.cells().stream().allMatch(fits));
+    }
+
+    /** How long does a write take if nothing queues? */
     public static Study latency(Study study) {
-        ExperimentResult result = slowNodesOnBothNetworks(protocols(scenario -> scenario.nodes(16))
-                        .vary("rate", List.of(50, 200, 800), (scenario, rate) -> scenario.workload(writes(rate))))
-                .measure(Metrics.LATENCY_P50, Metrics.LATENCY_P99)
+        List<Integer> delays = List.of(5, 10, 20, 40);
+        ExperimentResult result = Experiment.of(cluster("raft").build())
+                .vary("protocol", "raft", "pbft", "gossip")
+                .vary("delayMillis", delays, (scenario, delay) -> scenario.network(Networks.mesh(ofMillis(delay))))
+                .measure(Metrics.LATENCY_P50)
                 .run();
-        return study.section(
-                "Latency against load",
-                "Median milliseconds for 16 nodes on the LAN, at 50, 200 and 800 writes per second: "
-                        + each(name -> means(result.arm(name).where("links", "lan"), Metrics.LATENCY_P50)),
-                result);
+        String claim = """
+                A write takes two one-way delays with gossip, four with Raft and five with PBFT. Gossip needs only \
+                the request and the reply. Raft adds a round trip to the followers, and PBFT its three phases.""";
+        BiPredicate<String, Integer> takes = (protocol, hops) -> delays.stream().allMatch(delay -> {
+            CellSelection cell = result.where("protocol", protocol).where("delayMillis", delay);
+            return isNear(cell.estimate(Metrics.LATENCY_P50), hops * delay, 0.05);
+        });
+        BooleanSupplier holds = () -> takes.test("gossip", 2) && takes.test("raft", 4) && takes.test("pbft", 5);
+        return study.claim("Latency", claim, result, holds);
     }
 
-    /** Node 0 is Raft's leader and PBFT's primary. Clients mostly wait for a timeout, so that setting matters more than the protocol. */
+    /** How long is the service down when its leader crashes? Gossip has no leader. */
     public static Study failover(Study study) {
-        ExperimentResult result = grid(protocols(scenario -> scenario.workload(writes(20))
-                        .duration(ofSeconds(15))
-                        .fault(Faults.at(ofSeconds(2)).node(0).crash())))
-                .measure(Metrics.LONGEST_UNSERVED)
+        Scenario crash = cluster("raft")
+                .fault(Faults.at(ofSeconds(4)).leader().crash())
+                .duration(ofSeconds(15))
+                .build();
+        ExperimentResult result = Experiment.of(crash)
+                .vary("protocol", "raft", "pbft")
+                .vary("nodes", 4, 7, 10)
+                .measure(Metrics.DOWNTIME)
                 .run();
-        return study.section(
-                "Failover",
-                "Seconds for which a crash leaves a client unserved, with 4, 16 and 64 nodes on the LAN: "
-                        + each(name -> means(result.arm(name).where("links", "lan"), Metrics.LONGEST_UNSERVED)),
-                result);
+        String claim = """
+                Timeouts decide how long a leader's crash stops the service. With n nodes, Raft is down for about \
+                1 + 1/n seconds, until the first random election timer expires. PBFT is down for about 4 s, because \
+                it waits twice: until a client turns to the other nodes, and until they give up on the leader.""";
+        Predicate<CellSelection> fits = cell -> {
+            int n = cell.scenario().nodes();
+            // Raft: the mean of the shortest of n - 1 timeouts between 1 and 2 s. PBFT: two timeouts of 2 s
+            double seconds = cell.scenario().protocol().equals("raft") ? 1 + 1.0 / n : 2 + 2;
+            return isNear(cell.estimate(Metrics.DOWNTIME), seconds, 0.1);
+        };
+        return study.claim(
+                "Failover", claim, result, () -> result.cells().stream().allMatch(fits));
     }
 
-    /** Gossip pays later: until a write has spread, reads elsewhere miss it. The load stops early, so that every write can spread. */
+    /** Gossip replies before it replicates. When does every node have a write? The load stops early, so that all writes can spread. */
     public static Study convergence(Study study) {
-        Metric spread = Metrics.of("gossip", "writeSpreadMaxSeconds");
-        Scenario gossip = scenario("gossip")
-                .workload(writes(50).until(ofSeconds(4)))
+        Metric spread = Metrics.of("gossip", "writeSpreadMedianSeconds");
+        Scenario gossip = cluster("gossip")
+                .workload(writes(20).until(ofSeconds(5)))
                 .duration(ofSeconds(30))
                 .build();
-        ExperimentResult result = grid(Experiment.of(gossip)).measure(spread).run();
-        return study.section(
-                "Convergence of gossip",
-                "Seconds until the slowest write has reached all of 4, 16 and 64 nodes on the LAN: "
-                        + means(result.where("links", "lan"), spread) + ".",
-                result);
+        ExperimentResult result =
+                Experiment.of(gossip).vary("nodes", 16, 64, 256).measure(spread).run();
+        String claim = """
+                Gossip pays later: a typical write reaches all n nodes after about ln(n) seconds. In every round, each \
+                node exchanges writes with a random peer, so the number of copies grows exponentially.""";
+        Predicate<CellSelection> fits =
+                cell -> isNear(cell.estimate(spread), Math.log(cell.scenario().nodes()), 0.1);
+        return study.claim(
+                "Convergence", claim, result, () -> result.cells().stream().allMatch(fits));
     }
 
-    /** The other sections model CPU time. This one measures it, and so needs an idle machine. */
+    /** What does a write cost on real threads? This section measures CPU time, and so needs an idle machine. */
     public static Study jvmCost(Study study) {
-        RealThreadsResult result = protocols(
-                        scenario -> scenario.workload(writes(1_000)).duration(ofSeconds(8)))
-                .runOnThreads();
-        return study.section(
-                "JVM cost",
-                !result.isValid()
-                        ? ""
-                        : "Measured CPU microseconds per write and replica, without cryptography: "
-                                + each(name -> mean(result.arm(name).estimate(Metrics.REPLICA_CPU_PER_OPERATION))),
-                result);
+        Scenario load = cluster("raft")
+                .name("writes")
+                .workload(writes(1_000))
+                .duration(ofSeconds(15))
+                .build();
+        RealThreadsResult result = Experiment.of(load)
+                .vary("protocol", "raft", "pbft", "gossip")
+                .measure(Metrics.MESSAGES_PER_OPERATION)
+                .runOnThreads(RealThreads.defaults().withWarmUp(ofSeconds(10)));
+        String claim = """
+                On real threads, a write costs less CPU time with gossip than with Raft or PBFT. They involve every \
+                node at once, while gossip collects the writes of a whole round into one exchange.""";
+        Function<String, Double> cpu = protocol -> result.where("protocol", protocol)
+                .estimate(Metrics.REPLICA_CPU_PER_OPERATION)
+                .mean();
+        BooleanSupplier holds = () -> cpu.apply("gossip") < Math.min(cpu.apply("raft"), cpu.apply("pbft"));
+        return study.claim("JVM cost", claim, result, holds);
     }
 
-    private static Experiment protocols(UnaryOperator<ScenarioBuilder> change) {
-        RaftOptions ledByNodeZero = RaftOptions.DEFAULTS.withInitialState(new InitialState(1, 0, List.of()));
-        return Experiment.of(
-                        change.apply(scenario("raft").options(ledByNodeZero)).build())
-                .compareWith(change.apply(scenario("pbft")).build())
-                .compareWith(change.apply(scenario("gossip")).build());
-    }
-
-    private static Experiment grid(Experiment experiment) {
-        return slowNodesOnBothNetworks(experiment.vary("nodes", 4, 16, 64));
-    }
-
-    /** Slow nodes saturate at loads that are quick to simulate. */
-    private static Experiment slowNodesOnBothNetworks(Experiment experiment) {
-        return experiment
-                .vary(
-                        "links",
-                        List.of("lan", "regions"),
-                        (scenario, links) -> scenario.network(links.equals("lan") ? Networks.lan() : REGIONS))
+    /** At 200 us for each message, 40 times the default, nodes saturate at loads that are quick to simulate. */
+    private static CapacityResult capacityWithBatchesOf(int writes) {
+        RaftOptions raft = RaftOptions.DEFAULTS.withBatches(ofMillis(0), writes, 1 << 20);
+        PbftOptions pbft = PbftOptions.DEFAULTS.withBatching(BatchingOptions.DEFAULTS.withMaxRequests(writes));
+        return Experiment.of(cluster("raft").options(raft).build())
+                .compareWith(cluster("pbft").options(pbft).build())
+                .vary("nodes", 4, 7, 10)
                 .vary("costs.sendMessage", "200us")
                 .vary("costs.receiveMessage", "200us")
-                .seeds(1, 3);
+                .threshold("latency.p99<500ms")
+                .seeds(1, 2)
+                .capacity(0.05, 5_000);
     }
 
-    private static ScenarioBuilder scenario(String protocol) {
+    private static ScenarioBuilder cluster(String protocol) {
         return Scenario.builder(protocol)
                 .name(protocol)
                 .nodes(4)
                 .clients(6)
                 .workload(writes(50))
-                .duration(ofSeconds(5));
+                .duration(ofSeconds(8));
     }
 
     private static OpenLoop writes(int perSecond) {
         return Workloads.openLoop(perSecond)
-                .startingAt(ofSeconds(0))
                 .withOperations(Workloads.uniformKeys(10_000).writesOnly());
     }
 
-    private static String each(UnaryOperator<String> values) {
-        return PROTOCOLS.stream()
-                .map(name -> name + " " + values.apply(name))
-                .collect(Collectors.joining("; ", "", "."));
-    }
-
-    private static String means(CellSelection cells, Metric metric) {
-        return cells.cells().stream().map(cell -> mean(cell.estimate(metric))).collect(Collectors.joining(", "));
-    }
-
-    private static String mean(Estimate estimate) {
-        return String.format(Locale.ROOT, estimate.mean() < 100 ? "%.1f" : "%.0f", estimate.mean());
+    private static boolean isNear(Estimate measured, double expected, double relativeError) {
+        return !measured.isLowerBound() && Math.abs(measured.mean() - expected) <= relativeError * expected;
     }
 }

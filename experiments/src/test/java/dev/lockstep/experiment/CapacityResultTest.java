@@ -82,6 +82,11 @@ class CapacityResultTest {
                 .doesNotContain("overloaded")
                 .isEqualTo(grid.parallel(1).capacity(0.05, 1_000).toString());
         assertThatThrownBy(result::estimate).hasMessageContaining("4 cells are selected");
+        result.report(directory.resolve("grid.html"));
+        assertThat(directory.resolve("grid.html"))
+                .content()
+                .as("the arm comes first in the name of a line, and so selects its colour")
+                .contains("\"three, " + SERVICE);
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.lockstep.experiment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lockstep.metric.Metrics;
 import dev.lockstep.workload.Workloads;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -63,6 +64,40 @@ class StudyTest {
         assertThat(study.toString()).containsSubsequence(expected).endsWith(expected[0]);
         assertThat(page).content().containsSubsequence(expected);
         assertThatThrownBy(study::assertPassed).hasMessageStartingWith(expected[0]);
+    }
+
+    @Test
+    void aClaimThatHoldsIsTheConclusion() {
+        Study study = Study.titled("Sizes").claim("Latency", "Flat.", SIZES.run(), () -> true);
+
+        assertThat(study.assertPassed().toString()).contains("all results passed", "Latency: Flat.");
+    }
+
+    @Test
+    void aClaimThatTheNumbersContradictIsWithheldAndFailsTheStudy() {
+        Path page = directory.resolve("study.md");
+        ExperimentResult result = SIZES.run().assertPassed();
+        double millis = result.where("nodes", 3).estimate(Metrics.LATENCY_P50).mean();
+
+        Study study = Study.titled("Sizes")
+                .claim("Latency", "Instant.", result, () -> millis == 0)
+                .report(page);
+
+        String verdict = "Latency: THE RESULT CONTRADICTS THE CLAIM";
+        assertThat(study.toString()).contains(verdict, "p50").doesNotContain("Instant.", "all results passed");
+        assertThat(page).content().contains(verdict, "p50").doesNotContain("Instant.", "all results passed");
+        assertThatThrownBy(study::assertPassed).hasMessage(verdict);
+    }
+
+    @Test
+    void aClaimAboutAResultThatDidNotPassIsNeitherTestedNorShown() {
+        Study study = Study.titled("Sizes")
+                .claim("Latency", "Fast.", SIZES.threshold("latency.p50<1us").run(), () -> {
+                    throw new AssertionError("the metrics are not valid");
+                });
+
+        assertThat(study.toString()).contains("Latency: No claim").doesNotContain("Fast.");
+        assertThatThrownBy(study::assertPassed).hasMessageStartingWith("Latency: A THRESHOLD WAS CROSSED");
     }
 
     @Test

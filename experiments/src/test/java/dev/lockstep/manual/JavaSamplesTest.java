@@ -2,12 +2,14 @@ package dev.lockstep.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.lockstep.experiment.CostFit;
 import dev.lockstep.scenario.Scenario;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,6 +30,7 @@ class JavaSamplesTest {
     private static final Page README = Page.read(Path.of("../README.md"));
     private static final Page GUIDE = Page.read(Path.of("../docs/guide/experiment.md"));
     private static final Page EXPERIMENTS = Page.read(Path.of("../docs/reference/experiments-in-java.md"));
+    private static final Path STUDY = Path.of("src/main/java/dev/lockstep/catalog/CostOfAgreement.java");
     private static final Pattern HEAVY = Pattern.compile("experiments/((lab|real)/)?target/|duckdb|netty|kryo|picocli");
     private static final String IMPORTS = Stream.concat(
                     Stream.of(
@@ -111,6 +114,40 @@ class JavaSamplesTest {
         assertThat(run(inMain(blocks(page, "java").get(0))))
                 .contains("Over equally good fits, capacity")
                 .containsPattern("best: five nodes sustain 1\\d{3}\\.");
+    }
+
+    /** NotebookTest runs the study, which tests its claims, and checks that the stored output is current. */
+    @Test
+    void theGuideQuotesTheWorkedStudyAndItsStoredOutput() throws IOException {
+        Page page = Page.read(Path.of("../docs/guide/study.md"));
+        StringBuilder stored = new StringBuilder();
+        new ObjectMapper()
+                .readTree(new File("../notebooks/cost-of-agreement.ipynb"))
+                .findValues("text")
+                .forEach(lines -> lines.forEach(line -> stored.append(line.asText())));
+
+        assertThat(blocks(page, "java"))
+                .isNotEmpty()
+                .allSatisfy(sample ->
+                        assertThat(STUDY).content(StandardCharsets.UTF_8).contains(sample.indent(4)));
+        assertThat(Quotation.mismatch(blocks(page, "text").get(0), stored.toString()))
+                .isEmpty();
+    }
+
+    @Tag("full")
+    @Test
+    void aCopyOfTheWorkedStudyWithOtherParametersWithholdsItsClaims() throws Exception {
+        String copy = Files.readString(STUDY)
+                .replace("\"nodes\", 4, 7, 10", "\"nodes\", 4")
+                .replace("\"200us\"", "\"400us\"")
+                .replace("mesh(ofMillis(delay))", "mesh(ofMillis(delay + 2))")
+                .replace(".leader().crash()", ".node(3).crash()")
+                .replace("\"nodes\", 16, 64, 256", "\"options.period\", \"500ms\"")
+                .replaceFirst("jvmCost\\(study\\).*", "study.printSummary();");
+
+        assertThat(run(copy).lines().filter(line -> line.matches("[A-Z]\\w+: .*")))
+                .hasSize(5)
+                .allMatch(line -> line.endsWith("THE RESULT CONTRADICTS THE CLAIM"));
     }
 
     @Test

@@ -30,8 +30,8 @@ class NotebookTest {
     @Test
     void theCostOfAgreementReachesItsStoredConclusions() throws IOException {
         assertThat(Output.content(execute("cost-of-agreement.ipynb")))
-                .isNotBlank()
-                .doesNotContain("FAILED");
+                .containsPattern("JVM cost: (On real threads|INVALID TIMINGS)")
+                .doesNotContain("FAILED", "CONTRADICTS");
     }
 
     @Test

@@ -6,6 +6,7 @@ import dev.lockstep.report.Outcome;
 import dev.lockstep.report.StudyReport;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * Several results in one report, with the author's headings and conclusions. It leads with the worst verdict, and passes only if
@@ -25,6 +26,7 @@ import java.util.Optional;
 public final class Study extends StudyResult<Study> {
 
     private static final String EMPTY = "the study has no sections: use the copy that section returns";
+    private static final String REFUTED = "THE RESULT CONTRADICTS THE CLAIM";
 
     private final String title;
     private final List<Part> parts;
@@ -49,6 +51,25 @@ public final class Study extends StudyResult<Study> {
      * @throws IllegalArgumentException if the heading is blank or already used, or the result is itself a study
      */
     public Study section(String heading, String conclusion, StudyResult<?> result) {
+        String mark =
+                conclusion.isBlank() || result.whyNotPassed().isEmpty() ? "" : "UNSUPPORTED, the result did not pass: ";
+        return with(heading, mark + conclusion.strip(), result, false);
+    }
+
+    /**
+     * Like {@link #section}, with a conclusion that appears only if the result passed and the condition is true. Otherwise, the study
+     * fails.
+     *
+     * @param holds tests the claim against the result. It is called at once, unless the result did not pass
+     */
+    public Study claim(String heading, String claim, StudyResult<?> result, BooleanSupplier holds) {
+        if (result.whyNotPassed().isPresent()) {
+            return with(heading, "No claim, because the result did not pass.", result, false);
+        }
+        return holds.getAsBoolean() ? with(heading, claim.strip(), result, false) : with(heading, "", result, true);
+    }
+
+    private Study with(String heading, String conclusion, StudyResult<?> result, boolean isRefuted) {
         if (heading.isBlank() || parts.stream().anyMatch(part -> part.heading().equals(heading))) {
             throw new IllegalArgumentException(
                     "heading=" + heading + " must be a non-blank heading that no other section has");
@@ -57,9 +78,7 @@ public final class Study extends StudyResult<Study> {
             throw new IllegalArgumentException(
                     "result=" + study.title + " must not be a study: add its results instead");
         }
-        String mark =
-                conclusion.isBlank() || result.whyNotPassed().isEmpty() ? "" : "UNSUPPORTED, the result did not pass: ";
-        return new Study(title, Grid.append(parts, new Part(heading, mark + conclusion.strip(), result)));
+        return new Study(title, Grid.append(parts, new Part(heading, conclusion, result, isRefuted)));
     }
 
     @Override
@@ -71,6 +90,9 @@ public final class Study extends StudyResult<Study> {
                 part.result().outcome(),
                 part.result().mainSections()));
         Outcome outcome = report.outcome();
+        parts.stream()
+                .filter(Part::isRefuted)
+                .forEach(part -> outcome.summary().verdict(new Verdict(Tone.BAD, part.heading() + ": " + REFUTED)));
         if (parts.isEmpty()) {
             outcome.undecided(EMPTY);
         } else if (outcome.summary().verdicts().isEmpty()) {
@@ -89,9 +111,14 @@ public final class Study extends StudyResult<Study> {
             return Optional.of(EMPTY);
         }
         return parts.stream()
-                .flatMap(part -> part.result().whyNotPassed().map(why -> part.heading() + ": " + why).stream())
+                .flatMap(part -> part.whyNotPassed().map(why -> part.heading() + ": " + why).stream())
                 .reduce((first, next) -> first + "\n\n" + next);
     }
 
-    private record Part(String heading, String conclusion, StudyResult<?> result) {}
+    private record Part(String heading, String conclusion, StudyResult<?> result, boolean isRefuted) {
+
+        Optional<String> whyNotPassed() {
+            return isRefuted ? Optional.of(REFUTED) : result.whyNotPassed();
+        }
+    }
 }

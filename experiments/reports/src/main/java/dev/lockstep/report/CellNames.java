@@ -1,5 +1,6 @@
 package dev.lockstep.report;
 
+import dev.lockstep.sweep.ArmGrid;
 import dev.lockstep.sweep.Axis;
 import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.Design;
@@ -51,17 +52,17 @@ final class CellNames {
                 .collect(Collectors.joining(", "));
     }
 
-    /** Like {@link #text}, for a chart. The name begins with the protocol, which thereby selects the colour. */
+    /** Like {@link #text}, for a chart. The name begins with the protocol or arm, which thereby selects the colour. */
     static String inChart(Cell cell, List<Axis> axes) {
         return axes.stream()
-                .sorted(Comparator.comparing(axis -> !isProtocol(axis)))
-                .map(axis -> (isProtocol(axis) ? "" : axis.path() + "=")
+                .sorted(Comparator.comparing(axis -> !selectsColour(axis)))
+                .map(axis -> (selectsColour(axis) ? "" : axis.path() + "=")
                         + cell.parameters().get(axis.path()))
                 .collect(Collectors.joining(", "));
     }
 
-    static boolean isProtocol(Axis axis) {
-        return axis.path().equals("protocol");
+    static boolean selectsColour(Axis axis) {
+        return axis.path().equals("protocol") || axis.path().equals(ArmGrid.ARM);
     }
 
     /** Returns a cell's values for the parameter columns. */

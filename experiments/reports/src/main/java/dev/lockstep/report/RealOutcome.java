@@ -112,7 +112,7 @@ public final class RealOutcome {
     }
 
     private Report detailsOfEach() {
-        Report report = new Report(Report.RESULT);
+        Report report = new Report(Report.RESULT).charts(new RealTable(cells, log)::cpuChart);
         runs.forEach((name, run) -> {
             Report details = RealReport.details(run);
             report.section(name)

@@ -1,8 +1,10 @@
 package dev.lockstep.report;
 
 import com.google.common.collect.ImmutableMap;
+import dev.lockstep.metric.MetricLabel;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.Metrics;
+import dev.lockstep.page.Block;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.runlog.RunLog;
 import dev.lockstep.scenario.CryptographyUse;
@@ -13,7 +15,9 @@ import dev.lockstep.sweep.EstimateText;
 import dev.lockstep.sweep.JitSettling;
 import dev.lockstep.sweep.RealCell;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -68,6 +72,19 @@ final class RealTable {
         RunLogReport notes = new RunLogReport(log);
         table.optionalText("caveat", cells, cell -> marks(cell, notes.marks(cell.cell())));
         summary.answer(table).answer(List.of(legend())).answer(EstimateText.legend(shown));
+    }
+
+    /** Returns a bar for each cell that has a CPU time per operation, if there are several to compare. */
+    List<Block> cpuChart() {
+        Map<String, Estimate> means = new LinkedHashMap<>();
+        for (RealCell cell : passed) {
+            String name = cell.name() + (cell.isInvalid() ? " (invalid)" : "");
+            cell.real(Metrics.REPLICA_CPU_PER_OPERATION).ifPresent(mean -> means.put(name, mean));
+        }
+        MetricLabel label = new MetricLabel("CPU per replica", "us/op");
+        return means.size() < 2
+                ? List.of()
+                : SweepCharts.bars(label, means).stream().toList();
     }
 
     private Stream<String> varying() {

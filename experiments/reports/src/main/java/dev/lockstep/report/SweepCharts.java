@@ -148,7 +148,7 @@ final class SweepCharts {
         }
         return List.of(axes.stream()
                 .filter(one -> one.values().size() <= MAX_LINES_PER_PANEL)
-                .max(Comparator.comparing(CellNames::isProtocol)
+                .max(Comparator.comparing(CellNames::selectsColour)
                         .thenComparingInt(one -> one.values().size()))
                 .orElse(axes.get(0)));
     }
@@ -182,7 +182,7 @@ final class SweepCharts {
                 for (CellResult cell : cells) {
                     String protocol = CellNames.inChart(
                             cell.cell(),
-                            axes.stream().filter(CellNames::isProtocol).toList());
+                            axes.stream().filter(CellNames::selectsColour).toList());
                     points.add(
                             protocol.isEmpty() ? labels.of(measure).text() : protocol,
                             numbers.number(text(cell.cell().parameters(), axis)),

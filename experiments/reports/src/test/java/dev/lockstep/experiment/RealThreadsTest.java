@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.Metrics;
+import dev.lockstep.page.Chart;
 import dev.lockstep.realtime.Threads;
 import dev.lockstep.sampling.LongerRuns;
 import dev.lockstep.scenario.CheckStatus;
@@ -96,6 +97,14 @@ class RealThreadsTest {
         assertThatThrownBy(() -> result.where("nodes", 7)).hasMessageContaining("nodes=7 must be one of");
         result.report(directory.resolve("real.html"));
         assertThat(directory.resolve("real.html")).content().contains("virtual time", "two", "seed 1");
+        long measured = result.cells().stream()
+                .filter(one -> Metrics.value(one.runs().get(0), Metrics.REPLICA_CPU_PER_OPERATION)
+                        .isPresent())
+                .count();
+        assertThat(result.page().sections().get(0).blocks())
+                .as("the chart that compares the cells' CPU time")
+                .filteredOn(Chart.class::isInstance)
+                .hasSize(measured > 1 ? 1 : 0);
         assertThat(StudyResult.text(result::printSummary).lines())
                 .allMatch(line -> line.length() <= 100)
                 .filteredOn(line -> line.matches(" +(\\d +two|two +\\d) .*"))
