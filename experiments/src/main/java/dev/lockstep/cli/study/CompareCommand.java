@@ -105,7 +105,7 @@ public final class CompareCommand extends Subcommand {
     @Option(
             names = "--measure",
             paramLabel = "NAME",
-            description = "A metric to compare. Repeatable. Default: the headline metrics.")
+            description = "A metric to compare. Repeatable. Default: the headline metrics, messages and CPU.")
     private List<String> measures = new ArrayList<>();
 
     @Option(
