@@ -77,7 +77,7 @@ public final class CostOfAgreement {
 
     /** How long does a write take if nothing queues? */
     public static Study latency(Study study) {
-        List<Integer> delays = List.of(5, 10, 20, 40);
+        List<Integer> delays = List.of(10, 20, 40, 80);
         ExperimentResult result = Experiment.of(cluster("raft").build())
                 .vary("protocol", "raft", "pbft", "gossip")
                 .vary("delayMillis", delays, (scenario, delay) -> scenario.network(Networks.mesh(ofMillis(delay))))
