@@ -2,6 +2,7 @@ package dev.lockstep.notebook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import java.io.IOException;
 import java.util.List;
@@ -29,9 +30,12 @@ class NotebookTest {
 
     @Test
     void theCostOfAgreementReachesItsStoredConclusions() throws IOException {
-        assertThat(Output.content(execute("cost-of-agreement.ipynb")))
+        String content = Output.content(execute("cost-of-agreement.ipynb"));
+
+        assertThat(content)
                 .containsPattern("JVM cost: (On real threads|INVALID TIMINGS)")
                 .doesNotContain("FAILED", "CONTRADICTS");
+        assumeFalse(content.contains("JVM cost: INVALID TIMINGS"), "the claim on JVM cost needs an idle machine");
     }
 
     @Test

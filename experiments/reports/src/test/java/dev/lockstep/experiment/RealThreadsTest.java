@@ -138,6 +138,7 @@ class RealThreadsTest {
         assertThat(errors.toString().contains("is invalid"))
                 .isEqualTo(real.whyInvalid().isPresent());
 
+        real = real.operations().succeeded() > 0 ? real : runWithSuccess();
         RealThreadsResult quiet =
                 resultOf(passedRun(real, 1, 0), passedRun(real, 2, 0)).assertPassed();
         assertThat(quiet.estimate(Metrics.LIVE_HEAP).mean())
@@ -152,14 +153,18 @@ class RealThreadsTest {
         assertThatThrownBy(() -> busy.estimate(Metrics.LIVE_HEAP)).hasMessageContaining("other processes were busy");
     }
 
-    @Test
-    void theCostsOfAReplicaAreItsPartOfTheTotalAndExcludeTheRestOfTheJvm() {
-        RealResult real = LongerRuns.until(
+    private static RealResult runWithSuccess() {
+        return LongerRuns.until(
                 result -> result.operations().succeeded() > 0,
                 ECHO.duration(),
                 duration -> new RealRun(
                                 ECHO.toBuilder().duration(duration).build(), 1, Threads.perReplica(), Duration.ZERO)
                         .execute());
+    }
+
+    @Test
+    void theCostsOfAReplicaAreItsPartOfTheTotalAndExcludeTheRestOfTheJvm() {
+        RealResult real = runWithSuccess();
 
         assertThat(3 * Metrics.value(real, Metrics.REPLICA_CPU_PER_OPERATION).orElseThrow())
                 .isCloseTo(
