@@ -233,7 +233,10 @@ class FailedCodeTest {
             }
         });
 
-        assertPassed(result);
+        // the clients never retry what a crash has lost, and timing decides how many of those requests are overdue at
+        // the end
+        assertPassedExcept(result.asRunResult(), "progress");
+        assertThat(result.operations().succeeded()).isGreaterThanOrEqualTo(10L * (crashing.nodes() + 4));
         assertThat(result.measures().get("nodeFailures").longValue()).isGreaterThan(3);
     }
 }
