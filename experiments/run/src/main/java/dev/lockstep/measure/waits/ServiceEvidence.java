@@ -313,10 +313,13 @@ public final class ServiceEvidence {
             latencyNanos = nowNanos - operation.startNanos;
         }
 
-        /** Returns whether a request only waits its turn: the queue has moved, and the last one served waited long, or half as long. */
+        /**
+         * Returns whether a request only waits its turn: the queue has moved, and the request has waited at most twice as long as the
+         * last one served. Retries reorder a queue with long waits, so the factor is then five.
+         */
         boolean holds(long nowNanos, AwaitedOperation operation) {
-            return servedNanos >= operation.startNanos
-                    && (exceedsLimit(5 * latencyNanos) || 2 * latencyNanos >= nowNanos - operation.startNanos);
+            int factor = exceedsLimit(5 * latencyNanos) ? 5 : 2;
+            return servedNanos >= operation.startNanos && factor * latencyNanos >= nowNanos - operation.startNanos;
         }
     }
 

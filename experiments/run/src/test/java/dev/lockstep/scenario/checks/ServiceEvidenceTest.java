@@ -52,6 +52,7 @@ class ServiceEvidenceTest {
                 "options.fails=true; faults=[isolate: {node: 3, at: 500ms, lasts: 19s}]; network.ordering=DATAGRAM",
                 "options.fails=true; groups=2; nodes=6; clients=4; faults=[partition: {groups: [[0, 1, 2], [3, 4, 5]], at: 500ms}]",
                 "network.loss=0.02",
+                "costs.receiveMessage=5ms; workload.openLoop.rate={spike: {base: 60, peak: 500, at: 17s, lasts: 3s}}",
                 "groups=2; nodes=6; clients=4",
                 "faults=[slow: {node: 2, at: 1s, cpuFactor: 10000}]",
                 "overrides=[{nodes: [2], costs: {receiveMessage: 100ms}}]",
