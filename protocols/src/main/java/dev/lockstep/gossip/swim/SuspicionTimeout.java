@@ -24,23 +24,28 @@ import org.jspecify.annotations.Nullable;
 final class SuspicionTimeout implements Invariant {
     static final String NAME = "suspicion-timeout";
 
-    private static final @Nullable Suspected[] NEVER_SUSPECTED = {};
+    private static final @Nullable Start[] NEVER_SUSPECTED = {};
 
     private final SwimOptions options;
 
     /** The open suspicions, indexed by suspect and then by suspecting node. Rows are allocated lazily. */
-    private final @Nullable Suspected[][] open;
+    private final @Nullable Start[][] open;
 
     /** The nodes whose probe of an incarnation has failed. */
     private final Map<Incarnation, BitSet> witnesses = new HashMap<>();
 
+    /** The suspicions of one message share an instance, because a partition opens millions. */
+    private @Nullable Start latest;
+
     private long deaths;
+
+    private record Start(int incarnation, int groupSize, long localNanos) {}
 
     private record Incarnation(int member, int number) {}
 
     SuspicionTimeout(SwimOptions options, Cluster cluster) {
         this.options = options;
-        this.open = new Suspected[cluster.replicas()][];
+        this.open = new Start[cluster.replicas()][];
         Arrays.fill(open, NEVER_SUSPECTED);
     }
 
@@ -61,7 +66,9 @@ final class SuspicionTimeout implements Invariant {
                 row(changed.member())[node] = null;
             }
         } else if (event instanceof Suspected suspected) {
-            row(suspected.member())[node] = suspected;
+            Start start = new Start(suspected.incarnation(), suspected.groupSize(), suspected.localNanos());
+            latest = start.equals(latest) ? latest : start;
+            row(suspected.member())[node] = latest;
         } else if (event instanceof SwimEvent.ProbeFailed failed) {
             witnesses
                     .computeIfAbsent(new Incarnation(failed.target(), failed.incarnation()), first -> new BitSet())
@@ -72,15 +79,15 @@ final class SuspicionTimeout implements Invariant {
         }
     }
 
-    private @Nullable Suspected[] row(int member) {
+    private @Nullable Start[] row(int member) {
         if (open[member].length == 0) {
-            open[member] = new Suspected[open.length];
+            open[member] = new Start[open.length];
         }
         return open[member];
     }
 
     private void check(int node, DeclaredDead death) {
-        Suspected suspicion = row(death.member())[node];
+        Start suspicion = row(death.member())[node];
         if (suspicion == null || suspicion.incarnation() != death.incarnation()) {
             throw violation("node " + node + " declares member " + death.member() + " dead in incarnation "
                             + death.incarnation() + ", which it does not suspect")

@@ -245,6 +245,6 @@ public final class SwimProtocol
     /** Within about ten seconds, a member suspects all that it cannot reach. */
     @Override
     public double partitionBytes(int replicas, int unreachable, double seconds, boolean linksRetransmit) {
-        return unreachable * 150 * Math.min(1, seconds / 10);
+        return unreachable * 130 * Math.min(1, seconds / 10);
     }
 }
