@@ -60,16 +60,21 @@ final class ShadowWindow {
         this.shared = shared;
     }
 
+    /** Skips most messages of a broadcast, so it is kept small enough to be inlined. */
     void add(Flight flight, OmittedDelays omitted) {
+        if (flight.to() == to || yieldsTo(flight)) {
+            sample(flight, omitted);
+        } else {
+            skipped++;
+        }
+    }
+
+    private void sample(Flight flight, OmittedDelays omitted) {
         int sizeBytes = flight.sizeBytes();
         long sentNanos = flight.sentNanos();
         // the first packets leave while the NIC transmits the others
         long startNanos = sentNanos - (long) (sizeBytes * shared.nicNanosPerByte);
         if (flight.to() != to) {
-            if (!yieldsTo(flight)) {
-                skipped++;
-                return;
-            }
             connect(flight, startNanos);
         }
         observe(flight);
