@@ -51,6 +51,14 @@ public final class CompilerDirectives {
             raft/measures/RaftMilestones.* *.put *.take* *.grow *.resize *.setSlow *.getSlow
             """;
 
+    /**
+     * Code that replicas also execute on real threads. It rarely calls the host, so unlike a node's handlers, it is not recompiled
+     * when the host changes. The first matching directive applies, so this one exempts it.
+     */
+    private static final String EXEMPTION = """
+            {match: ["dev/lockstep/statemachine/*.*", "dev/lockstep/node/*.*"], c2: {Enable: true}}
+            """;
+
     /** JVM options that show that the launcher or the user has configured the compiler. */
     private static final Pattern COMPILER_OPTION = Pattern.compile(
             "-Xint|-XX:.*(Inlin|CompileCommand|CompilerDirectives|TieredStopAtLevel=[0-3]|CompilationMode=quick).*");
@@ -137,6 +145,8 @@ public final class CompilerDirectives {
     private void remove() {
         areInstalled = false;
         try {
+            // the exemption, and then the boundaries
+            commands.execute("compilerDirectivesRemove");
             commands.execute("compilerDirectivesRemove");
         } catch (JMException | RuntimeException unavailable) {
             // they affect only speed
@@ -174,6 +184,7 @@ public final class CompilerDirectives {
         return Pattern.compile("\\s+")
                 .splitAsStream(BOUNDARIES)
                 .map(method -> "\"-dev/lockstep/" + method + "\"")
-                .collect(Collectors.joining(", ", "[{match: \"dev/lockstep/*.*\", c2: {inline: [", "]}}]"));
+                .collect(Collectors.joining(
+                        ", ", "[" + EXEMPTION + ", {match: \"dev/lockstep/*.*\", c2: {inline: [", "]}}]"));
     }
 }

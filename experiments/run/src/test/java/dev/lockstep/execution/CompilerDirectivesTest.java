@@ -30,7 +30,9 @@ class CompilerDirectivesTest {
         String installed = DiagnosticCommands.execute("compilerDirectivesPrint");
         directives.disable();
 
-        assertThat(installed).contains("matching: dev/lockstep/*.*", "-dev/lockstep/*.observe");
+        assertThat(installed)
+                .containsSubsequence(
+                        "dev/lockstep/statemachine/*.*", "matching: dev/lockstep/*.*", "-dev/lockstep/*.observe");
         assertThat(DiagnosticCommands.execute("compilerDirectivesPrint")).doesNotContain("lockstep");
     }
 
