@@ -19,6 +19,7 @@ final class Startup {
     private long anySuccessNanos = NEVER;
     private long readyNanos = NEVER;
     private int startingGroups;
+    private int readyGroups;
 
     Startup(int groups, long graceNanos) {
         this.graceNanos = graceNanos;
@@ -41,6 +42,7 @@ final class Startup {
             anySuccessNanos = Math.min(anySuccessNanos, timeNanos);
             if (isAwaited(group)) {
                 startingGroups--;
+                readyGroups++;
                 readyNanos = timeNanos;
             }
         }
@@ -53,6 +55,13 @@ final class Startup {
     /** Returns when the groups that had requests early in the run had all served one, or NEVER. */
     long readyNanos() {
         return startingGroups == 0 ? readyNanos : NEVER;
+    }
+
+    /** Returns the time from which no group's first request can prolong the start-up, or NEVER. */
+    long finalNanos() {
+        return readyNanos() == NEVER || readyGroups == firstInvokedNanos.length
+                ? readyNanos()
+                : Math.max(readyNanos, anySuccessNanos + graceNanos);
     }
 
     boolean hasServed(int group) {

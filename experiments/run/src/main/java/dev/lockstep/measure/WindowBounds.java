@@ -114,9 +114,9 @@ public final class WindowBounds {
 
     /** A disturbance opens the window at once after the start-up, and before its end if the first request misses its deadline. */
     private long disturbedOpeningNanos() {
-        long readyNanos = startup.readyNanos();
+        long afterNanos = disturbanceFrom(startup.readyNanos());
         long duringNanos = Math.max(firstDisturbanceNanos(), after(startup.firstInvokedNanos(), deadline.nanos()));
-        return duringNanos < readyNanos ? duringNanos : disturbanceFrom(readyNanos);
+        return duringNanos < startup.finalNanos() ? Math.min(duringNanos, afterNanos) : afterNanos;
     }
 
     private static long after(long timeNanos, long nanos) {
