@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -130,15 +131,14 @@ class CatalogTest {
                 System.getProperty("java.class.path"),
                 entry.getClass().getName(),
                 "--seed=5");
-        // in a JVM of its own, which it would end; what it runs stands in its first line
+        // in a JVM of its own, which it would end; its heading names the run, and may be wrapped
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         try (BufferedReader output = process.inputReader(StandardCharsets.UTF_8)) {
-            assertThat(output.lines()
-                            .filter(line -> line.contains(", seed"))
-                            .findFirst()
-                            .orElseThrow())
-                    .startsWith(entry.name())
-                    .containsPattern(", seeds? 5\\b");
+            String heading = output.lines()
+                    .dropWhile(line -> !line.startsWith(entry.name()))
+                    .limit(2)
+                    .collect(Collectors.joining(" "));
+            assertThat(heading).containsPattern(",\\s+seeds?\\s+5\\b");
         } finally {
             process.destroyForcibly();
         }

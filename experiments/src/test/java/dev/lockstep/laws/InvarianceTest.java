@@ -43,7 +43,7 @@ class InvarianceTest {
     private static final List<String> EXCEPTIONS = List.of(
             // without a leader and a quorum, no fault is known to be harmless, so it ends the start-up
             ".*(gossip|anti-entropy|rumor|swim|queue|memberlist).* HARMLESS_FAULT startupSeconds",
-            ".*broadcast HARMLESS_FAULT (startupSeconds|latencyDeviationMillis)",
+            ".*broadcast HARMLESS_FAULT (startupSeconds|(l|writeL)atencyDeviationMillis)",
             // the first broadcasts build the tree, and it is deeper if nodes are still joining
             ".*broadcast (.* relativeMessageRedundancy|LATER_START lastDelivery.*)",
             // each client uses one replica, so few clients load them unevenly

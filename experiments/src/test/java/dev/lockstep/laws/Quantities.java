@@ -23,12 +23,17 @@ import dev.lockstep.scenario.FaultWindow;
 import dev.lockstep.scenario.RunNote;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.WindowResult;
+import dev.lockstep.workload.ClosedLoop;
 import dev.lockstep.workload.LoadPeriods;
+import dev.lockstep.workload.Phases;
+import dev.lockstep.workload.Workload;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -132,8 +137,13 @@ final class Quantities implements ToDoubleFunction<String> {
                 longestGap(successesInTime(), node -> node - scenario.nodes(), scenario.clients()));
         double reads = applyAsDouble("readAvailability");
         double writes = applyAsDouble("writeAvailability");
-        values.put("$worstOfReadsAndWrites", Math.min(reads, writes));
-        values.put("$bestOfReadsAndWrites", Math.max(reads, writes));
+        // Each fraction converts the waits of a closed loop to requests at its own pace. That cancels out, except
+        // beside an open loop.
+        boolean isMixed = scenario.workload() instanceof Phases load
+                && load.phases().stream().anyMatch(Workload::isOpen)
+                && load.phases().stream().anyMatch(ClosedLoop.class::isInstance);
+        values.put("$worstOfReadsAndWrites", onlyIf(!isMixed, Math.min(reads, writes)));
+        values.put("$bestOfReadsAndWrites", onlyIf(!isMixed, Math.max(reads, writes)));
     }
 
     /** Returns the time from a group's first request to its first success or the window, on average over the groups. */
@@ -289,14 +299,22 @@ final class Quantities implements ToDoubleFunction<String> {
         values.put("$highestApplied", max(Arrays.stream(applied).asDoubleStream()));
     }
 
+    /** A deposed leader can commit on a late acknowledgement, which does not end a period without a leader. */
+    private List<Event<RaftEvent.CommitAdvanced>> commitsOfCurrentLeaders() {
+        List<Event<RaftEvent.CommitAdvanced>> commits = new ArrayList<>();
+        long[] terms = new long[ids.groups()];
+        run.events(RaftEvent.CommitAdvanced.class).forEach(event -> {
+            int group = ids.groupOf(event.node());
+            if (event.content().leader() && event.content().term() >= terms[group]) {
+                terms[group] = event.content().term();
+                commits.add(event);
+            }
+        });
+        return commits;
+    }
+
     private void putRaft() {
-        values.put(
-                "$longestWithoutCommit",
-                longestGap(
-                        run.events(RaftEvent.CommitAdvanced.class)
-                                .filter(event -> event.content().leader()),
-                        ids::groupOf,
-                        ids.groups()));
+        values.put("$longestWithoutCommit", longestGap(commitsOfCurrentLeaders().stream(), ids::groupOf, ids.groups()));
         values.put(
                 "$highestLeaderTerm",
                 max(run.events(RaftEvent.LeaderElected.class)

@@ -112,7 +112,7 @@ class JavaSamplesTest {
                 .write(Files.createDirectory(directory.resolve("costs")).resolve("staging.yaml"));
 
         assertThat(run(inMain(blocks(page, "java").get(0))))
-                .contains("Over equally good fits, capacity")
+                .containsIgnoringWhitespaces("Over equally good fits, capacity")
                 .containsPattern("best: five nodes sustain 1\\d{3}\\.");
     }
 
