@@ -139,11 +139,22 @@ final class Quantities implements ToDoubleFunction<String> {
         double writes = applyAsDouble("writeAvailability");
         // Each fraction converts the waits of a closed loop to requests at its own pace. That cancels out, except
         // beside an open loop.
-        boolean isMixed = scenario.workload() instanceof Phases load
+        boolean dependsOnPace = scenario.workload() instanceof Phases load
                 && load.phases().stream().anyMatch(Workload::isOpen)
-                && load.phases().stream().anyMatch(ClosedLoop.class::isInstance);
-        values.put("$worstOfReadsAndWrites", onlyIf(!isMixed, Math.min(reads, writes)));
-        values.put("$bestOfReadsAndWrites", onlyIf(!isMixed, Math.max(reads, writes)));
+                && load.phases().stream().filter(ClosedLoop.class::isInstance).anyMatch(this::hasUnservedRequest);
+        values.put("$worstOfReadsAndWrites", onlyIf(!dependsOnPace, Math.min(reads, writes)));
+        values.put("$bestOfReadsAndWrites", onlyIf(!dependsOnPace, Math.max(reads, writes)));
+    }
+
+    private boolean hasUnservedRequest(Workload phase) {
+        long fromNanos = phase.start().toNanos();
+        long untilNanos =
+                Objects.requireNonNullElse(phase.stop(), scenario.duration()).toNanos();
+        Set<Long> served =
+                successesInTime().map(event -> event.content().operationId()).collect(Collectors.toSet());
+        return run.events(ClientEvent.Invoked.class)
+                .filter(event -> event.nanos() >= fromNanos && event.nanos() <= untilNanos)
+                .anyMatch(event -> !served.contains(event.content().operationId()));
     }
 
     /** Returns the time from a group's first request to its first success or the window, on average over the groups. */
