@@ -168,7 +168,8 @@ final class SweepCharts {
         AxisLines lines = new AxisLines(labels.of(measure), axis);
         for (CellResult cell : cells) {
             String value = cell.cell().parameters().getOrDefault(axis.path(), "");
-            lines.add(CellNames.inChart(cell.cell(), others), value, estimate(cell, measure));
+            String name = others.isEmpty() ? cell.cell().scenario().protocol() : CellNames.inChart(cell.cell(), others);
+            lines.add(name, value, estimate(cell, measure));
         }
         return lines;
     }

@@ -50,6 +50,15 @@ class SweepChartsTest {
     }
 
     @Test
+    void aSingleLineIsNamedAfterItsProtocolSoThatItKeepsItsColour() {
+        assertThat(charts(BASE.vary("nodes", 3, 5), SweepChartsTest::mean))
+                .singleElement()
+                .isInstanceOfSatisfying(
+                        Chart.class,
+                        chart -> assertThat(chart.series()).map(Series::name).containsExactly("raft"));
+    }
+
+    @Test
     void marksReachTheDataOfAChart(@TempDir Path directory) {
         List<Block> charts = charts(
                 BASE.vary("nodes", 3, 5, 7),
