@@ -79,7 +79,7 @@ final class ExplorationSession implements HuntListener {
         reportResumedProgress(store.before().hunt());
         reportUnmatchedFaults();
         reportCorpus();
-        progress.update("starting");
+        progress.update("waiting for the first run to end");
         Hunt hunt = explorer.run();
         progress.close();
         if (!hunt.findings().isEmpty()) {
