@@ -30,6 +30,7 @@ final class CapacityExperiment {
     /** Over {@link #SPAN}, the throughput of a saturated system grows by less than this factor. */
     private static final double GAIN = 1.2;
 
+    /** Throughputs within this factor count as equal. */
     private static final double FLAT = 1.05;
     /** A system that achieves this fraction of the ideal gain is far from saturation. */
     private static final double LINEAR = 0.85;
@@ -152,9 +153,12 @@ final class CapacityExperiment {
         int max = Math.max(1, MAX_IN_FLIGHT / cluster.clients());
         Step step = measure(outstanding, FIRST_GUESS_NANOS);
         while (step != null) {
-            double gain = gain(steps, step);
+            double gain = gain(steps, step, SPAN);
+            double lastGain = gain(steps, step, 2);
             steps.add(step);
-            if (gain < GAIN) {
+            // batching can make throughput dip on its way to the peak
+            boolean isFlat = gain < GAIN && Math.max(lastGain, 1 / lastGain) < FLAT;
+            if (isFlat || gain < 1 / FLAT) {
                 return steps;
             } else if (outstanding * 2 > max) {
                 break;
@@ -174,9 +178,9 @@ final class CapacityExperiment {
         return whyStopped.equals(Trial.CHECK_FAILED) ? List.of() : steps;
     }
 
-    private static double gain(List<Step> earlier, Step step) {
+    private static double gain(List<Step> earlier, Step step, int span) {
         return Lists.reverse(earlier).stream()
-                .filter(before -> before.inFlight * SPAN <= step.inFlight)
+                .filter(before -> before.inFlight * span <= step.inFlight)
                 .findFirst()
                 .map(before -> step.perSecond / before.perSecond)
                 .orElse(Double.POSITIVE_INFINITY);
@@ -204,7 +208,7 @@ final class CapacityExperiment {
                     / Math.max(inFlight, result.operations().succeeded());
             double completed = window.count() / ((double) inFlight * rounds);
             if (completed >= ENOUGH) {
-                return new Step(inFlight, window.perSecond(inFlight), window.millis(50), window.millis(99));
+                return new Step(inFlight, window.perSecond(), window.millis(50), window.millis(99));
             }
             trial.rejected.add(trial.lastRun());
             roundNanos = Math.round(roundNanos / Math.max(completed, 1.0 / SPAN));

@@ -9,7 +9,9 @@ import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ClientEvent;
 import java.time.Duration;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import org.HdrHistogram.Histogram;
+import org.apache.commons.math3.stat.regression.SimpleRegression;
 
 /** Records the operations that succeed within a time window. */
 final class CompletionWindow implements Observer {
@@ -17,11 +19,10 @@ final class CompletionWindow implements Observer {
     private final long fromNanos;
     private final long untilNanos;
     private final Histogram latencyNanos = new Histogram(3);
+    private final LongSummaryStatistics completedNanos = new LongSummaryStatistics();
+    private final SimpleRegression countOverNanos = new SimpleRegression();
     /** Indexed by operation ID, which counts invocations from 0. */
     private long[] invokedNanos = new long[0];
-
-    private long[] completedNanos = new long[0];
-    private int count;
 
     CompletionWindow(Duration from, Duration until) {
         this.fromNanos = from.toNanos();
@@ -40,28 +41,25 @@ final class CompletionWindow implements Observer {
             invokedNanos = Longs.ensureCapacity(invokedNanos, id + 1, id);
             invokedNanos[id] = timeNanos;
         } else if (event instanceof ClientEvent.Succeeded succeeded && timeNanos >= fromNanos) {
-            completedNanos = Longs.ensureCapacity(completedNanos, count + 1, count);
-            completedNanos[count++] = timeNanos;
+            completedNanos.accept(timeNanos);
+            countOverNanos.addData((double) (timeNanos - fromNanos), count());
             latencyNanos.recordValue(timeNanos - invokedNanos[Math.toIntExact(succeeded.operationId())]);
         }
     }
 
     int count() {
-        return count;
+        return Math.toIntExact(completedNanos.getCount());
     }
 
     /**
-     * Returns the throughput of a closed loop. Batched operations complete in waves, and a short window may contain one
-     * wave more or less by chance. Throughput is therefore measured over an integer number of rounds, unless that would
-     * omit much of the window.
+     * Returns the throughput. Batched operations complete in waves, and a short window may contain one wave more or less by
+     * chance. The slope of the cumulative count hardly depends on that, so it is used unless much of the window is idle.
      */
-    double perSecond(int inFlight) {
-        int operations = (count - 1) / inFlight * inFlight;
-        long spanNanos = completedNanos[operations] - completedNanos[0];
+    double perSecond() {
         long windowNanos = untilNanos - fromNanos;
-        return spanNanos > windowNanos / 2
-                ? operations * NANOS_PER_SECOND / spanNanos
-                : count * NANOS_PER_SECOND / windowNanos;
+        return completedNanos.getMax() - completedNanos.getMin() > windowNanos / 2
+                ? countOverNanos.getSlope() * NANOS_PER_SECOND
+                : count() * NANOS_PER_SECOND / windowNanos;
     }
 
     /** Returns a latency percentile in milliseconds. */

@@ -1,0 +1,41 @@
+package dev.lockstep.scorecard;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.sweep.Seeds;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@Tag("ci")
+class CapacityExperimentTest {
+
+    /** The leader receives, applies and answers each operation in 11.07 us. */
+    private static final double CPU_LIMIT = 1e6 / 11.07;
+
+    /** With the short delay, throughput dips on its way to the peak. With the long one, a run has only a few large batches. */
+    @ParameterizedTest
+    @CsvSource({"250us, 1", "250us, 2", "5ms, 1"})
+    void raftPeaksAtTheLimitOfItsLeadersCpu(String delay, long seed) {
+        ScorecardPlan plan = new ScorecardBuilder(List.of("raft", "pbft"))
+                .environment(Scenario.fromYaml("""
+                        protocol: raft
+                        nodes: 4
+                        clients: 4
+                        network: {topology: {mesh: {delay: %s}}}
+                        workload: {openLoop: {rate: 100}}
+                        """.formatted(delay)))
+                .sizes(List.of(4))
+                // the first seed of the plan would also run a costly crash
+                .seeds(Seeds.range(0, 2))
+                .build();
+        Trial trial = new Trial(plan.contenders().get(0), seed);
+
+        CapacityExperiment.run(plan, trial);
+
+        assertThat(trial.values.get(Criterion.THROUGHPUT).value()).isCloseTo(CPU_LIMIT, withinPercentage(3));
+    }
+}
