@@ -1,5 +1,6 @@
 package dev.lockstep.scorecard;
 
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import com.google.common.primitives.Ints;
 import dev.lockstep.scenario.RunResult;
@@ -32,6 +33,9 @@ final class CapacityExperiment {
 
     /** Throughputs within this factor count as equal. */
     private static final double FLAT = 1.05;
+
+    /** Keeps a noisy plateau from leading the search deep into overload. */
+    private static final int MAX_SATURATED_STEPS = 3;
     /** A system that achieves this fraction of the ideal gain is far from saturation. */
     private static final double LINEAR = 0.85;
 
@@ -154,11 +158,8 @@ final class CapacityExperiment {
         Step step = measure(outstanding, FIRST_GUESS_NANOS);
         while (step != null) {
             double gain = gain(steps, step, SPAN);
-            double lastGain = gain(steps, step, 2);
             steps.add(step);
-            // batching can make throughput dip on its way to the peak
-            boolean isFlat = gain < GAIN && Math.max(lastGain, 1 / lastGain) < FLAT;
-            if (isFlat || gain < 1 / FLAT) {
+            if (hasPeaked(steps)) {
                 return steps;
             } else if (outstanding * 2 > max) {
                 break;
@@ -171,15 +172,30 @@ final class CapacityExperiment {
             double slowdown = gain > SPAN * LINEAR ? 1.25 : factor;
             step = measure(outstanding, Math.round(step.roundNanos() * slowdown));
         }
-        // The concurrency limit was reached or the system stalled. Only a flat last step shows that throughput had
-        // peaked.
-        int last = steps.size() - 1;
-        isLowerBound = last == 0 || (last > 0 && steps.get(last).perSecond > FLAT * steps.get(last - 1).perSecond);
+        // the concurrency limit was reached, or the system stalled
+        isLowerBound = !steps.isEmpty() && isStillGrowing(steps);
         return whyStopped.equals(Trial.CHECK_FAILED) ? List.of() : steps;
     }
 
-    private static double gain(List<Step> earlier, Step step, int span) {
-        return Lists.reverse(earlier).stream()
+    /** Returns whether the search may end. One saturated step is not enough, because batching can cause a dip before the peak. */
+    static boolean hasPeaked(List<Step> steps) {
+        Step last = Iterables.getLast(steps);
+        long saturated = Lists.reverse(steps).stream()
+                .takeWhile(step -> gain(steps, step, SPAN) < GAIN)
+                .count();
+        double lastGain = gain(steps, last, 2);
+        boolean isFlat = Math.max(lastGain, 1 / lastGain) < FLAT;
+        boolean isFalling = gain(steps, last, SPAN) < 1 / FLAT;
+        return (saturated > 0 && isFlat) || isFalling || saturated >= MAX_SATURATED_STEPS;
+    }
+
+    static boolean isStillGrowing(List<Step> steps) {
+        Step last = Iterables.getLast(steps);
+        return gain(steps, last, SPAN) >= GAIN && gain(steps, last, 2) > FLAT;
+    }
+
+    private static double gain(List<Step> steps, Step step, int span) {
+        return Lists.reverse(steps).stream()
                 .filter(before -> before.inFlight * span <= step.inFlight)
                 .findFirst()
                 .map(before -> step.perSecond / before.perSecond)

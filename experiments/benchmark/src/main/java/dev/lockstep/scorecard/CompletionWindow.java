@@ -53,7 +53,7 @@ final class CompletionWindow implements Observer {
 
     /**
      * Returns the throughput. Batched operations complete in waves, and a short window may contain one wave more or less by
-     * chance. The slope of the cumulative count hardly depends on that, so it is used unless much of the window is idle.
+     * chance. The slope of the cumulative count depends less on that, so it is used unless much of the window is idle.
      */
     double perSecond() {
         long windowNanos = untilNanos - fromNanos;

@@ -3,20 +3,22 @@ package dev.lockstep.scorecard;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import com.google.common.base.Splitter;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.sweep.Seeds;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@Tag("ci")
 class CapacityExperimentTest {
 
     /** The leader receives, applies and answers each operation in 11.07 us. */
     private static final double CPU_LIMIT = 1e6 / 11.07;
 
     /** With the short delay, throughput dips on its way to the peak. With the long one, a run has only a few large batches. */
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource({"250us, 1", "250us, 2", "5ms, 1"})
     void raftPeaksAtTheLimitOfItsLeadersCpu(String delay, long seed) {
@@ -37,5 +39,26 @@ class CapacityExperimentTest {
         CapacityExperiment.run(plan, trial);
 
         assertThat(trial.values.get(Criterion.THROUGHPUT).value()).isCloseTo(CPU_LIMIT, withinPercentage(3));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "10, false, true",
+        "10 20 40, false, true",
+        "70 64 74, false, false",
+        "90 80 89, false, false",
+        "80 88 89, true, false",
+        "90 80 60, true, false",
+        "100 107 100 107, false, false",
+        "100 107 100 107 100, true, false"
+    })
+    void aDipNeitherEndsTheSearchNorMakesALowerBound(String curve, boolean hasPeaked, boolean isStillGrowing) {
+        List<String> rates = Splitter.on(' ').splitToList(curve);
+        List<CapacityExperiment.Step> steps = IntStream.range(0, rates.size())
+                .mapToObj(index -> new CapacityExperiment.Step(1 << index, Double.parseDouble(rates.get(index)), 1, 1))
+                .toList();
+
+        assertThat(CapacityExperiment.hasPeaked(steps)).isEqualTo(hasPeaked);
+        assertThat(CapacityExperiment.isStillGrowing(steps)).isEqualTo(isStillGrowing);
     }
 }
