@@ -1,6 +1,5 @@
 package dev.lockstep.scorecard;
 
-import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import com.google.common.primitives.Ints;
 import dev.lockstep.scenario.RunResult;
@@ -179,7 +178,7 @@ final class CapacityExperiment {
 
     /** Returns whether the search may end. One saturated step is not enough, because batching can cause a dip before the peak. */
     static boolean hasPeaked(List<Step> steps) {
-        Step last = Iterables.getLast(steps);
+        Step last = steps.get(steps.size() - 1);
         long saturated = Lists.reverse(steps).stream()
                 .takeWhile(step -> gain(steps, step, SPAN) < GAIN)
                 .count();
@@ -190,7 +189,7 @@ final class CapacityExperiment {
     }
 
     static boolean isStillGrowing(List<Step> steps) {
-        Step last = Iterables.getLast(steps);
+        Step last = steps.get(steps.size() - 1);
         return gain(steps, last, SPAN) >= GAIN && gain(steps, last, 2) > FLAT;
     }
 
