@@ -176,7 +176,7 @@ final class CapacityExperiment {
         return whyStopped.equals(Trial.CHECK_FAILED) ? List.of() : steps;
     }
 
-    /** Returns whether the search may end. One saturated step is not enough, because batching can cause a dip before the peak. */
+    /** Returns whether the search may end. A low gain alone is not enough, because batching can cause a dip before the peak. */
     static boolean hasPeaked(List<Step> steps) {
         Step last = steps.get(steps.size() - 1);
         long saturated = Lists.reverse(steps).stream()
