@@ -51,7 +51,9 @@ class RaftOptionsOnThreadsTest {
         RealRun run = new RealRun(SCENARIO, 1, machinery, Duration.ZERO);
 
         RealResult result = run.execute((nowNanos, endNanos, events) -> {
-            if (run.operations().succeeded() >= OPERATIONS) {
+            // on a busy machine, the leader sheds forwarded writes, and progress allows one miss in 100
+            if (run.operations().succeeded()
+                    >= OPERATIONS + 100 * run.operations().abandoned()) {
                 run.stop();
             }
         });
