@@ -202,7 +202,7 @@ final class ThroughputBars {
         return windowSeconds == 1 ? ", worst second of each" : ", worst mean over " + text(windowSeconds);
     }
 
-    /** Returns the rate in the window around a second. A partial second takes that of the nearest whole ones. */
+    /** Returns the rate in the window around a second. A partial second takes that of the nearest whole ones, unless it served more. */
     private double rateAround(int second) {
         if (whole.length == 0 || (stalled.get(second) && perSecond.get(second) == 0)) {
             return perSecond.get(second);
@@ -213,7 +213,7 @@ final class ThroughputBars {
         int from = Math.max(0, Math.min(index - windowSeconds / 2, whole.length - windowSeconds));
         double mean = mean(Arrays.stream(whole, from, from + windowSeconds));
         // a blank means no success, whatever the nearest whole seconds had
-        return mean == 0 ? perSecond.get(second) : mean;
+        return mean == 0 ? perSecond.get(second) : Math.max(mean, (double) perSecond.get(second) / windowSeconds);
     }
 
     private double mean(IntStream seconds) {

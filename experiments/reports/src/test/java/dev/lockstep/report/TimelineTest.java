@@ -47,6 +47,15 @@ class TimelineTest {
     }
 
     @Test
+    void aBacklogThatDrainsInTheFirstOrLastSecondKeepsItsHeight() {
+        ThroughputBars bars = new ThroughputBars(List.of(0L, 0L, 246L, 44L, 60L, 130L), 0, 0, second -> true);
+
+        assertThat(bars.worstRate(2, 3)).isEqualTo(246);
+        assertThat(bars.worstRate(5, 6)).isEqualTo(130);
+        assertThat(bars.lines(1).get(0)).endsWith("highest bar 246)");
+    }
+
+    @Test
     void aPauseOfTheLoadIsNoOutageButAnOutageInTheSameRunIs() {
         String load =
                 "duration: 20s, workload: {phases: [openLoop: {rate: 40, arrivals: CONSTANT, start: 2500ms, stop: 6200ms},"
@@ -101,7 +110,7 @@ class TimelineTest {
     void aColumnIsASecondAndBarsGrowWithTheRate() {
         List<String> lines = timeline(List.of(0L, 100L, 1L, 50L, 100L)).lines(List.of());
         assertThat(lines.get(0)).contains("1s per column").contains("highest bar 100");
-        assertThat(lines.get(1)).isEqualTo("  ·▁▁▄█");
+        assertThat(lines.get(1)).isEqualTo("  ·█▁▄█");
     }
 
     @Test
