@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 
 /**
  * The sparkline of a timeline. A bar shows the worst second of its column, because the mean would hide a short outage.
- * Only whole seconds under load count, and a column without load is a dot.
+ * A partial second never lowers a bar, and a column without load is a dot.
  */
 final class ThroughputBars {
 
@@ -202,7 +202,7 @@ final class ThroughputBars {
         return windowSeconds == 1 ? ", worst second of each" : ", worst mean over " + text(windowSeconds);
     }
 
-    /** Returns the rate in the window around a second. A partial second takes that of the nearest whole ones, unless it served more. */
+    /** Returns the rate in the window around a second. A partial second takes at least that of the nearest whole ones. */
     private double rateAround(int second) {
         if (whole.length == 0 || (stalled.get(second) && perSecond.get(second) == 0)) {
             return perSecond.get(second);

@@ -56,6 +56,13 @@ class TimelineTest {
     }
 
     @Test
+    void aBacklogInThePartialFirstSecondIsAveragedAtALowRate() {
+        ThroughputBars bars = new ThroughputBars(List.of(0L, 40L, 4L, 4L, 4L, 4L, 4L), 0, 0, second -> true);
+
+        assertThat(bars.lines(1).get(0)).endsWith("mean over 2s; highest bar 20)");
+    }
+
+    @Test
     void aPauseOfTheLoadIsNoOutageButAnOutageInTheSameRunIs() {
         String load =
                 "duration: 20s, workload: {phases: [openLoop: {rate: 40, arrivals: CONSTANT, start: 2500ms, stop: 6200ms},"
