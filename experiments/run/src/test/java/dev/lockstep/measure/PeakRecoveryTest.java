@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.KeyValueOperation;
+import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.protocol.Outcome;
 import dev.lockstep.workload.Peak;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -26,7 +28,7 @@ class PeakRecoveryTest {
     void recoveryLastsUntilNoMoreIsUnderWayThanInTheSecondBefore() {
         usualLoadAndPeak();
         completeEach(10, 12_000, 50);
-        assertThat(figures()).as("52 are under way").isEmpty();
+        assertThat(reported(recovery)).containsExactly(LowerBound.when(true, 48.0));
         completeEach(10, 12_490, 1);
         assertThat(figures().get(PeakRecovery.NAME)).isCloseTo(0.49, within(1e-9));
         completeEach(10, 20_000, 2);
@@ -34,14 +36,26 @@ class PeakRecoveryTest {
     }
 
     @Test
-    void whatNeverRecoversHasNoTime() {
+    void aBacklogThatPersistsGivesALowerBound() {
         usualLoadAndPeak();
         // one comes for each that is done, for ever
         for (int at = 12_000; at < 60_000; at += 10) {
             invoke(at);
             complete(at + 5);
         }
-        assertThat(figures()).isEmpty();
+        assertThat(reported(recovery)).containsExactly(LowerBound.when(true, 48.0));
+    }
+
+    @Test
+    void onlyASuccessEndsTheRecovery() {
+        usualLoadAndPeak();
+        while (completed < invoked) {
+            recovery.observe(14_000 * MILLI, 0, new ClientEvent.Abandoned(completed++, "timeout"));
+        }
+        assertThat(reported(recovery)).containsExactly(LowerBound.when(true, 2.0));
+        invoke(15_000);
+        complete(15_500);
+        assertThat(reported(recovery)).containsExactly(3.5);
     }
 
     @Test
@@ -51,7 +65,7 @@ class PeakRecoveryTest {
         two.observe(10_500 * MILLI, 0, invocation(2));
         two.observe(13_500 * MILLI, 0, completion(2));
         two.observe(15_500 * MILLI, 0, completion(1));
-        assertThat(figures(two)).isEmpty();
+        assertThat(reported(two)).containsExactly(LowerBound.when(true, 1.5));
     }
 
     @Test
@@ -98,6 +112,12 @@ class PeakRecoveryTest {
         Map<String, Double> figures = new TreeMap<>();
         recovery.report(60_000 * MILLI, (name, value) -> figures.put(name, value.doubleValue()));
         return figures;
+    }
+
+    private static List<Number> reported(PeakRecovery recovery) {
+        List<Number> values = new ArrayList<>();
+        recovery.report(60_000 * MILLI, (name, value) -> values.add(value));
+        return values;
     }
 
     private static ClientEvent invocation(long id) {
