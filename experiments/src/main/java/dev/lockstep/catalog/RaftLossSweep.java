@@ -33,6 +33,6 @@ public final class RaftLossSweep {
                 .run()
                 .printSummary()
                 .report("raft-loss.html")
-                .assertPassed();
+                .assertSafe();
     }
 }

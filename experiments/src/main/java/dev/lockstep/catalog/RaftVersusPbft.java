@@ -22,6 +22,6 @@ public final class RaftVersusPbft {
                 .run()
                 .printSummary()
                 .report("raft-versus-pbft.html")
-                .assertPassed();
+                .assertSafe();
     }
 }
