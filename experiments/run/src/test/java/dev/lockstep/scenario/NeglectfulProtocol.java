@@ -80,6 +80,11 @@ public final class NeglectfulProtocol implements Protocol<NeglectfulProtocol.Opt
     }
 
     @Override
+    public boolean clientsGiveUp(Options options, Cluster cluster) {
+        return options.givesUp();
+    }
+
+    @Override
     public List<Duration> timeouts(Options options) {
         return List.of(options.timeout());
     }

@@ -8,6 +8,7 @@ import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -52,6 +53,8 @@ class ServiceEvidenceTest {
                 "options.fails=true; faults=[isolate: {node: 3, at: 500ms, lasts: 19s}]; network.ordering=DATAGRAM",
                 "options.fails=true; groups=2; nodes=6; clients=4; faults=[partition: {groups: [[0, 1, 2], [3, 4, 5]], at: 500ms}]",
                 "network.loss=0.02",
+                "network.loss=0.02; options.givesUp=true",
+                "network.loss=0.02; options.givesUp=true; options.fails=true",
                 "costs.receiveMessage=5ms; workload.openLoop.rate={spike: {base: 60, peak: 500, at: 17s, lasts: 3s}}",
                 "groups=2; nodes=6; clients=4",
                 "faults=[slow: {node: 2, at: 1s, cpuFactor: 10000}]",
@@ -90,6 +93,41 @@ class ServiceEvidenceTest {
         assertThat(progress("options={victims: ALL, from: 3s, until: 10s}; " + faults)
                         .status())
                 .isEqualTo(CheckStatus.PASSED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "protocol=gossip; network={topology: {mesh: {delay: 50ms}}, loss: 0.15}; workload={closedLoop: {thinkTime: 100ms}}",
+                "protocol=raft; options={electionTimeoutMin: 150ms, electionTimeoutMax: 300ms, heartbeatInterval: 50ms}; "
+                        + "workload.openLoop.rate=10; duration=45s; faults=[partition: {groups: [[0], [1], [2]], at: 3s, lasts: 14s}]"
+            })
+    void aCorrectStoreThatWaitsForRetransmissionsPasses(String changes) {
+        assertThat(progress(changes).status()).isEqualTo(CheckStatus.PASSED);
+    }
+
+    @Test
+    void onlyTheLatestCutEarnsTimeToSettle() {
+        assertUndecided(
+                "options={victims: ALL, from: 3s, until: 30s}; duration=45s; "
+                        + "faults=[partition: {groups: [[0], [1], [2]], at: 3s, lasts: 1s, every: 2s, times: 13}]",
+                "no operation");
+    }
+
+    @Test
+    void gossipWhoseRoundTripExceedsItsTimeoutIsUndecided() {
+        assertUndecided(
+                "protocol=gossip; network.topology.mesh.delay=600ms; workload.openLoop.rate=5; duration=40s",
+                "answerTimeout is shorter");
+    }
+
+    @Tag("slow")
+    @Test
+    void gossipDoesNotFailWhileASpikeSaturatesSomeOfItsReplicas() {
+        String spike =
+                "protocol=gossip; nodes=16; clients=16; network.bandwidth=2Mbps; duration=35s; workload.openLoop="
+                        + "{rate: {spike: {base: 20, peak: 1000, at: 5s, lasts: 3s}}, operations: {readShare: 0, valueSize: 1KiB}}";
+        assertThat(progress(spike).status()).isIn(CheckStatus.PASSED, CheckStatus.UNDECIDED);
     }
 
     @Test
