@@ -7,8 +7,8 @@ import dev.lockstep.node.Internal;
  * until it is over.
  *
  * @param latencyWithWaiting the latency if the waiting operations had succeeded at the end of the window
- * @param overdue the waiting operations that had missed the {@link Deadline}
- * @param isStalled whether an operation waited for the whole window, and missed the deadline
+ * @param overdue the waiting operations that were older than the {@linkplain WaitLimits#limitNanos limit}
+ * @param isStalled whether an operation waited for the whole window, and is overdue
  */
 @Internal
 public record LoadWindow(

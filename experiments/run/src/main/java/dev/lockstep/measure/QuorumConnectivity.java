@@ -106,6 +106,12 @@ public final class QuorumConnectivity {
         return false;
     }
 
+    /** Returns whether a leader has links in both directions to a quorum and to some client. */
+    boolean servesAClient(int leader, Quorum quorum) {
+        BitSet linked = linkedTo(leader, sendersTo(leader));
+        return linked.length() > replicas && quorum.isLedBy(leader, linked.get(0, replicas));
+    }
+
     /** Returns the clients that are linked to a replica that is linked to a quorum. Here a link must work in both directions. */
     BitSet clientsWithQuorum(Quorum quorum) {
         BitSet found = new BitSet();

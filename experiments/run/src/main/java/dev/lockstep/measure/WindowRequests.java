@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * The requests of a measurement window. One that failed, was abandoned or is overdue is <em>unserved</em>.
  *
  * @param operations the requests by outcome
- * @param overdue the pending requests that had missed the deadline when the run ended; the others are in flight
+ * @param overdue the pending requests that were older than the limit of a wait, normally 1 s, when the run ended; the others are in flight
  * @param operationsPerSecond the successes that occurred in the window, per second of load
  * @param latency the latency of the served and the unserved requests, which rank slowest
  * @param latencyHistogram the latencies of the served requests, encoded for {@link LatencyHistogram}
