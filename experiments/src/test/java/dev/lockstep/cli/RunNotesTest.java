@@ -103,7 +103,7 @@ class RunNotesTest {
 
     private static void assertNoted(String output) {
         assertThat(output.replaceAll("\\s+", " "))
-                .containsOnlyOnce("retryTimeout=1s, not the election, sets the downtime in ")
+                .containsOnlyOnce("clients with options.retryTimeout=1s waited ")
                 .containsOnlyOnce("defaults of an earlier release")
                 .containsPattern("the latest is \\d+ \\(in \\d+ runs\\)");
     }

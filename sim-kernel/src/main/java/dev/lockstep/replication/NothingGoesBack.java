@@ -24,7 +24,7 @@ final class NothingGoesBack implements Invariant {
     public Examined examined() {
         return compared > 0
                 ? Examined.of(compared, "terms and commit indexes")
-                : Examined.nothing("no server reported its term or commit index twice");
+                : new Examined(0, "terms and commit indexes", "no server reported its term or commit index twice");
     }
 
     @Override

@@ -24,7 +24,9 @@ final class SameSnapshotsEverywhere implements Invariant {
     public Examined examined() {
         return compared > 0
                 ? Examined.of(compared, "snapshots")
-                : Examined.nothing(
+                : new Examined(
+                        0,
+                        "snapshots",
                         snapshots.isEmpty()
                                 ? "no snapshot was taken or installed"
                                 : "no two snapshots had the same index");

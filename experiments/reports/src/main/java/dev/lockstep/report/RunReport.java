@@ -22,6 +22,8 @@ import dev.lockstep.page.Preformatted;
 import dev.lockstep.report.Summary.Layout;
 import dev.lockstep.scenario.FaultImpact;
 import dev.lockstep.scenario.NodeUse;
+import dev.lockstep.scenario.RunNote;
+import dev.lockstep.scenario.RunNotes;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.TrafficByKind;
@@ -62,9 +64,14 @@ public final class RunReport {
 
     private static void print(RunResult result, PrintStream out, Layout layout) {
         Outcome outcome = new RunSummary(null, result, RunDetails.NONE).alone(Thresholds.none());
+        String loss = RunNotes.of(result)
+                .recorded(RunNote.Kind.NETWORK_LOSS)
+                .map(note -> note.subject() + ", ")
+                .orElse("");
         outcome.summary()
                 .setUp(result.scenario() + ": "
-                        + ReportNumbers.counted(result.nodes().size(), "node") + ", " + simulated(result) + ", seed "
+                        + ReportNumbers.counted(result.nodes().size(), "node") + ", " + loss + simulated(result)
+                        + ", seed "
                         + result.seed())
                 .setUpLines(layout)
                 .forEach(out::println);

@@ -10,6 +10,7 @@ import dev.lockstep.page.Fact;
 import dev.lockstep.page.Facts;
 import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.scenario.CheckVerdict;
+import dev.lockstep.scenario.RunNote;
 import dev.lockstep.scenario.RunResult;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -99,15 +100,23 @@ final class RunSentences {
         if (outages == null) {
             return Optional.empty();
         }
+        Optional<String> writes = result.caveats().stream()
+                .filter(NoteText::isWriteOutage)
+                .findFirst()
+                .map(note -> "writes were down for "
+                        + (note.kind() == RunNote.Kind.WRITES_STILL_DOWN ? ReportNumbers.ABOVE : "")
+                        + ReportNumbers.thousandths(note.value()) + " s");
         if (outages.longValue() == 0) {
-            return Optional.of("no outage");
+            return Optional.of(
+                    writes.map(text -> text + " while reads were served").orElse("no outage"));
         }
         return Optional.of("down " + seconds(result, Availability.DOWNTIME)
                 + (result.clusterOverTime() == null ? " in " : " in the worst group; all groups had ")
                 + interruptions(result, outages.longValue()) + ", longest " + seconds(result, Availability.LONGEST)
                 + (outages.longValue() < MANY_OUTAGES
                         ? ""
-                        : ", median " + seconds(result, Availability.DOWNTIME + "P50")));
+                        : ", median " + seconds(result, Availability.DOWNTIME + "P50"))
+                + writes.map(text -> "; " + text).orElse(""));
     }
 
     /** Counts the intervals that the downtime consists of. Results of older versions have only the number of outages. */

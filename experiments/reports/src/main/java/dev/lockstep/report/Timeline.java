@@ -40,12 +40,22 @@ final class Timeline {
     private final ThroughputBars bars;
     private final List<Decision> decisions;
     private final Map<String, FaultImpact> impacts = new LinkedHashMap<>();
+    private final boolean wereWritesDown;
 
     Timeline(RunResult result) {
-        this(ThroughputBars.of(result), result.decisions(), FaultRows.ofImpacts(result.faultImpacts()));
+        this(
+                ThroughputBars.of(result),
+                result.decisions(),
+                FaultRows.ofImpacts(result.faultImpacts()),
+                result.caveats().stream().anyMatch(NoteText::isWriteOutage));
     }
 
     Timeline(ThroughputBars bars, List<Decision> decisions, List<FaultImpact> impacts) {
+        this(bars, decisions, impacts, false);
+    }
+
+    private Timeline(ThroughputBars bars, List<Decision> decisions, List<FaultImpact> impacts, boolean wereWritesDown) {
+        this.wereWritesDown = wereWritesDown;
         this.seconds = bars.seconds();
         this.secondsPerColumn = Math.max(1, (seconds + COLUMNS - 1) / COLUMNS);
         this.columns = (seconds + secondsPerColumn - 1) / secondsPerColumn;
@@ -118,7 +128,7 @@ final class Timeline {
             return "";
         }
         return impact.outageSeconds() == 0 && !impact.outageOpen()
-                ? "no outage"
+                ? (wereWritesDown ? "no full outage" : "no outage")
                 : "down " + RunReport.outage(impact) + " s";
     }
 

@@ -31,7 +31,9 @@ class NoteReportTest {
             "duration: 5s, network: {topology: {regions: {names: [us-east-1, eu-west-1, us-west-2]}}}";
 
     @ParameterizedTest
-    @EnumSource(Kind.class)
+    @EnumSource(
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"RETRY_BEFORE_ELECTION", "NETWORK_LOSS"})
     void everyKindIsReportedOnceWithItsRunsInEveryFormat(Kind kind) {
         NoteCounts counts = new NoteCounts();
         counts.add("a", List.of(), stored(List.of(new RunNote(kind, "QUOTA", 0.5))));
@@ -45,6 +47,36 @@ class NoteReportTest {
         assertThat(LockstepMapper.json().write(report.fields()))
                 .containsOnlyOnce(line.substring(NoteText.PREFIX.length()))
                 .contains("\"runs\":2,\"ofRuns\":3");
+    }
+
+    @Test
+    void aStoredNoteOfADeletedKindIsReadAndOmitted() {
+        assertThat(stored(List.of(new RunNote(Kind.RETRY_BEFORE_ELECTION, "retryTimeout=2s", 0)))
+                        .all())
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "faults: [crash: {node: leader, at: 3s}] | true",
+                "faults: [crash: {node: leader, at: 3s}], window: {until: 2500ms} | false",
+                "faults: [crash: {node: leader, at: 3s}, partition: {groups: [[0, 1, 2], [3]], at: 3s, lasts: 2s}] | false"
+            })
+    void theRetryTimeoutIsNamedOnlyIfAShorterOneReducesTheDowntime(String fields, boolean isNamed) {
+        String yaml = "{protocol: raft, nodes: 3, clients: 1, duration: 7s, network: {ordering: DATAGRAM},"
+                + " workload: {openLoop: {rate: 50}}, " + fields + ", options: {" + FAST;
+        RunResult usual = Runner.run(Scenario.fromYaml(yaml + "}}"), 1);
+        RunResult shorter = Runner.run(Scenario.fromYaml(yaml + ", retryTimeout: 100ms}}"), 1);
+
+        assertThat(RunNotes.of(usual).recorded(Kind.RETRY_AFTER_ELECTION).isPresent())
+                .isEqualTo(isNamed)
+                .isEqualTo(downtime(shorter) < downtime(usual) / 2);
+    }
+
+    private static double downtime(RunResult result) {
+        return result.measures().getOrDefault("downtimeSeconds", Double.NaN).doubleValue();
     }
 
     private static RunNotes stored(List<RunNote> notes) {
@@ -66,7 +98,7 @@ class NoteReportTest {
                         + "} | RETRY_AFTER_ELECTION",
                 CRASH + "protocol: raft, options: {retryTimeout: 60ms, " + FAST + "} | ''",
                 CRASH + "protocol: raft, " + SLOW + " | LONG_STARTUP",
-                CRASH + "protocol: pbft, options: {viewChangeTimeout: 200ms} | RETRY_BEFORE_ELECTION",
+                CRASH + "protocol: pbft, options: {viewChangeTimeout: 200ms} | ''",
                 CRASH + "protocol: pbft, options: {clients: {retryTimeout: 200ms}} | ''",
                 "protocol: raft, duration: 5s, " + SLOW + " | LONG_STARTUP",
                 "protocol: raft, nodes: 1, duration: 20s, costs: {apply: 1ms}, workload: {openLoop: {start: 1s, rate: 700, operations: {readShare: 0}}}, "

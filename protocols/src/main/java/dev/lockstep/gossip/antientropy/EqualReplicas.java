@@ -29,7 +29,7 @@ final class EqualReplicas implements Agreement {
     public Examined examined() {
         return divergences > 0
                 ? Examined.of(divergences, "divergences")
-                : Examined.nothing("the replicas never differed");
+                : new Examined(0, "divergences", "the replicas never differed");
     }
 
     @Override

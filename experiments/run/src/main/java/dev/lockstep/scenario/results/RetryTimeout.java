@@ -19,15 +19,10 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/**
- * The time after which clients retry, which can decide how long a failover takes.
- *
- * @param suspicion how long after a retry the replicas suspect their leader; null if they watch it themselves
- */
-record RetryTimeout(
-        String option, Duration timeout, @Nullable Duration suspicion) {
+/** The time after which clients retry, which can decide how long a failover takes. */
+record RetryTimeout(String option, Duration timeout) {
+
     /** The runs of a sweep share their scenario, and the search serializes its options. */
     private static final Map<Scenario, Optional<RetryTimeout>> FOUND =
             new MapMaker().weakKeys().makeMap();
@@ -40,18 +35,9 @@ record RetryTimeout(
     private static Optional<RetryTimeout> find(Scenario scenario) {
         Protocol<?> protocol = Protocols.named(scenario.protocol());
         JsonNode options = LockstepMapper.json().toTree(scenario.options());
-        // heartbeats say nothing about a Byzantine leader, so its backups time the requests that clients send them
-        Duration suspicion = scenario.deployment().survivedByzantine() == 0
-                ? null
-                : tunables(protocol, Tunable.Limit.TRUST)
-                        .flatMap(name -> duration(options, name).stream())
-                        .findFirst()
-                        .orElse(null);
-        return Stream.concat(tunables(protocol, Tunable.Limit.PATIENCE), Stream.of("retryTimeout"))
+        return Stream.concat(tunables(protocol), Stream.of("retryTimeout"))
                 .flatMap(name ->
-                        duration(options, name)
-                                .map(value -> new RetryTimeout("options." + name, value, suspicion))
-                                .stream())
+                        duration(options, name).map(value -> new RetryTimeout("options." + name, value)).stream())
                 .findFirst()
                 .or(() -> protocol instanceof ReplicationProtocol<?> kit
                         ? Optional.of(ofKit(kit, scenario.options()))
@@ -60,12 +46,12 @@ record RetryTimeout(
 
     @SuppressWarnings("unchecked") // a scenario has the options of its protocol
     private static <O extends Record> RetryTimeout ofKit(ReplicationProtocol<O> kit, Record options) {
-        return new RetryTimeout("clientTimeout", kit.effectiveClientTimeout((O) options), null);
+        return new RetryTimeout("clientTimeout", kit.effectiveClientTimeout((O) options));
     }
 
-    private static Stream<String> tunables(Protocol<?> protocol, Tunable.Limit limit) {
+    private static Stream<String> tunables(Protocol<?> protocol) {
         return protocol.tunables().stream()
-                .filter(tunable -> tunable.limits() == limit)
+                .filter(tunable -> tunable.limits() == Tunable.Limit.PATIENCE)
                 .map(Tunable::option);
     }
 
@@ -80,8 +66,8 @@ record RetryTimeout(
         }
     }
 
-    /** Returns a note if this timeout set the length of an outage, given the last election before its end. */
-    Optional<RunNote> explain(Interruption outage, long electedNanos, long latencyNanos) {
+    /** Returns a note if an outage outlasted its last election, and ended about when clients retried. */
+    Optional<RunNote> note(Interruption outage, long electedNanos, long latencyNanos) {
         String subject = option + "=" + DurationText.format(timeout);
         long retryNanos = timeout.toNanos();
         long electionNanos = electedNanos - outage.fromNanos();
@@ -93,11 +79,6 @@ record RetryTimeout(
                 && outage.nanos() / 3 < retryNanos) {
             return Optional.of(new RunNote(Kind.RETRY_AFTER_ELECTION, subject, waitNanos / NANOS_PER_SECOND));
         }
-        // The two timers ran one after the other, and this one is no shorter.
-        boolean delaysElection = suspicion != null
-                && suspicion.compareTo(timeout) <= 0
-                && electionNanos + 2 * latencyNanos - suspicion.toNanos() >= retryNanos
-                && (outage.nanos() - suspicion.toNanos()) / 2 < retryNanos;
-        return delaysElection ? Optional.of(new RunNote(Kind.RETRY_BEFORE_ELECTION, subject, 0)) : Optional.empty();
+        return Optional.empty();
     }
 }

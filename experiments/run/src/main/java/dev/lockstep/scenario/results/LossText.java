@@ -1,0 +1,79 @@
+package dev.lockstep.scenario.results;
+
+import dev.lockstep.data.NumberFormats;
+import dev.lockstep.fault.LinkFault.Degrade;
+import dev.lockstep.network.BurstLoss;
+import dev.lockstep.network.LinkTransport;
+import dev.lockstep.network.NetworkConfig;
+import dev.lockstep.node.Internal;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.syntax.FaultTransports;
+import java.util.DoubleSummaryStatistics;
+import java.util.List;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Describes the message loss of some scenarios and its transport, which decides whether a loss is only a delay. */
+@Internal
+public final class LossText {
+
+    private LossText() {}
+
+    /** Returns a phrase such as {@code 0 to 5 % loss over UDP}; empty if no network loses messages. */
+    public static String ofNetworks(List<Scenario> scenarios) {
+        List<NetworkConfig> networks = scenarios.stream().map(Scenario::network).toList();
+        return phrase(
+                Stream.of(
+                        range(networks, NetworkConfig::loss, "loss"),
+                        range(networks, LossText::meanBurstLoss, "burst loss"),
+                        range(networks, NetworkConfig::corruption, "corruption")),
+                scenarios.stream().map(scenario -> transport(scenario, null)));
+    }
+
+    /** Like {@link #ofNetworks}, for the links that the listed faults degrade. */
+    public static String ofFaults(List<Scenario> scenarios) {
+        List<Degrade> faults =
+                scenarios.stream().flatMap(LossText::degradations).toList();
+        return phrase(
+                Stream.of(range(faults, Degrade::loss, "loss"), range(faults, Degrade::corrupt, "corruption")),
+                scenarios.stream()
+                        .flatMap(scenario -> degradations(scenario)
+                                .filter(fault -> fault.loss() + fault.corrupt() > 0)
+                                .map(fault -> transport(scenario, fault.transport()))));
+    }
+
+    private static Stream<Degrade> degradations(Scenario scenario) {
+        return scenario.faults().flattened().filter(Degrade.class::isInstance).map(Degrade.class::cast);
+    }
+
+    private static double meanBurstLoss(NetworkConfig network) {
+        BurstLoss bursts = network.burstLoss();
+        return bursts == null ? 0 : bursts.meanLoss();
+    }
+
+    private static String phrase(Stream<String> ranges, Stream<String> transports) {
+        String losses = ranges.filter(range -> !range.isEmpty()).collect(Collectors.joining(" and "));
+        return losses.isEmpty() ? "" : losses + " over " + transports.distinct().collect(Collectors.joining(" or "));
+    }
+
+    private static <T> String range(List<T> items, ToDoubleFunction<T> probability, String name) {
+        DoubleSummaryStatistics all = items.stream().mapToDouble(probability).summaryStatistics();
+        return all.getMax() <= 0
+                ? ""
+                : Stream.of(all.getMin(), all.getMax())
+                        .map(value -> NumberFormats.significant(100 * value, 3))
+                        .distinct()
+                        .collect(Collectors.joining(" to ", "", " % " + name));
+    }
+
+    private static String transport(Scenario scenario, @Nullable LinkTransport selected) {
+        LinkTransport only = selected == null ? FaultTransports.of(scenario).only() : selected;
+        String stream = scenario.network().retransmission().attempts() == 0 ? "TCP without retransmission" : "TCP";
+        if (only == null) {
+            return "UDP and " + stream;
+        }
+        return only == LinkTransport.STREAM ? stream : "UDP";
+    }
+}
