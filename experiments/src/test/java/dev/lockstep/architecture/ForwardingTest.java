@@ -131,7 +131,7 @@ class ForwardingTest {
                     "(MessageRouter|VirtualTimeSender).HeldMessage\\..*",
                     "is a copy of a transmission, whose sender has gone on to others"),
             new Exemption("VirtualTimeSender\\..*", "remembers an earlier transmission, and does not stand in for it"),
-            new Exemption("ModeledNetwork.congestionControl .*", "is the same for all lanes"),
+            new Exemption("ModeledNetwork.(congestionControl|usesDatagrams) .*", "is the same for all lanes"),
             new Exemption("ParallelTransports.onBreak .*", "is itself the listener of its parts"),
             new Exemption("ServerMessage.Heartbeat.kindName .*", "inherits the forwarding method of Envelope"),
             new Exemption(

@@ -3,7 +3,7 @@ package dev.lockstep.pbft;
 import dev.lockstep.node.NodeContext;
 
 /**
- * The adaptive timeout for state transfer fetches: the smoothed round-trip time plus four times its mean deviation
+ * The adaptive timeout for state transfer fetches and {@link GapRepair}: the smoothed round-trip time plus four times its mean deviation
  * (Jacobson and Karels 1988, RFC 6298), and at least twice the round-trip time. It doubles after each consecutive
  * expiry.
  */

@@ -19,5 +19,7 @@ public enum PbftTimer implements Timer {
     /** The client's timer for a probe; see {@code RetryPolicy}. */
     PROBE,
     /** The client's timer for a result that a quorum of replies lacks; see {@code MissingResults}. */
-    RESULT
+    RESULT,
+    /** The timer for an overdue slot; see {@code GapRepair}. */
+    REPAIR
 }

@@ -10,6 +10,7 @@ import dev.lockstep.random.Mix;
 public sealed interface TransferMessage extends ReplicaMessage
         permits TransferMessage.Status,
                 TransferMessage.Restarted,
+                TransferMessage.Nack,
                 TransferMessage.FetchBatch,
                 TransferMessage.BatchData,
                 TransferMessage.CommittedBatch,
@@ -70,6 +71,35 @@ public sealed interface TransferMessage extends ReplicaMessage
         @Override
         public long contentHash() {
             return Mix.mix(KIND, status.contentHash());
+        }
+    }
+
+    /** A negative acknowledgment: a request to retransmit one message of an overdue slot. */
+    record Nack(long view, long sequence, Missing missing, int replica, Authenticator authenticator)
+            implements TransferMessage {
+
+        private static final long KIND = ContentHash.hash("pbft-nack");
+
+        /** What the sender lacks. */
+        public enum Missing {
+            /** The primary's pre-prepare. */
+            PRE_PREPARE,
+            /** Requests to which the pre-prepare only refers. */
+            BATCH,
+            /** The receiver's prepare. */
+            PREPARE,
+            /** The receiver's commit. */
+            COMMIT
+        }
+
+        @Override
+        public int sizeBytes() {
+            return HEADER_BYTES + 17 + authenticator.sizeBytes();
+        }
+
+        @Override
+        public long contentHash() {
+            return Mix.mix(Mix.mix(Mix.mix(KIND + replica, view), sequence), missing.ordinal());
         }
     }
 

@@ -14,7 +14,7 @@
  *   <li>Checkpoints (§4.3): {@link dev.lockstep.pbft.Checkpoints}.
  *   <li>Catching up: {@link dev.lockstep.pbft.MessageRetransmission} and {@link dev.lockstep.pbft.StateTransfer}, with
  *       {@link dev.lockstep.pbft.PartitionFetcher} and {@link dev.lockstep.pbft.StateTransferServer} for the parts of a state
- *       (thesis §5.3).
+ *       (thesis §5.3). On datagram links, {@link dev.lockstep.pbft.GapRepair} requests lost messages sooner.
  *   <li>View changes (§4.4): {@link dev.lockstep.pbft.ViewChanges}. With signatures,
  *       {@link dev.lockstep.pbft.SignedNewViews} justifies a new view and {@link dev.lockstep.pbft.CertificateRule}
  *       selects its initial batches. MACs prove nothing to a third party, so with them

@@ -17,6 +17,7 @@ import dev.lockstep.pbft.TransferMessage;
 import dev.lockstep.pbft.TransferMessage.BatchData;
 import dev.lockstep.pbft.TransferMessage.CommittedBatch;
 import dev.lockstep.pbft.TransferMessage.FetchBatch;
+import dev.lockstep.pbft.TransferMessage.Nack;
 import dev.lockstep.pbft.TransferMessage.Restarted;
 import dev.lockstep.pbft.TransferMessage.Status;
 import dev.lockstep.pbft.ViewMessage;
@@ -101,6 +102,8 @@ public final class Mutation {
                     status.authenticator());
         } else if (original instanceof Restarted restarted) {
             return new Restarted((Status) of(restarted.status()));
+        } else if (original instanceof Nack nack) {
+            return new Nack(nack.view(), nack.sequence() + step, nack.missing(), nack.replica(), nack.authenticator());
         } else if (original instanceof FetchBatch fetch) {
             return new FetchBatch(fetch.sequence() + step, fetch.digest(), fetch.replica(), fetch.authenticator());
         } else if (original instanceof BatchData data) {

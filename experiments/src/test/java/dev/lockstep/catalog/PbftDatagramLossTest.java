@@ -1,0 +1,88 @@
+package dev.lockstep.catalog;
+
+import static dev.lockstep.scenario.Verdicts.assertPassed;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.metric.MetricValues;
+import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.ScenarioTree;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** PBFT repairs the loss of a datagram within a few round trips. Revision 7 waits for the status interval. */
+class PbftDatagramLossTest {
+
+    private static final String LOSSY =
+            "{protocol: pbft, network: {ordering: DATAGRAM, loss: 0.01}, workload: {openLoop: {rate: 100}}, duration: 6s}";
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "nodes=4",
+                "nodes=7",
+                "faults=[crash: {node: 2, at: 2s}]",
+                "workload.openLoop.operations={readShare: 0, valueSize: 4kB}",
+                "options.log={checkpointInterval: 2, watermarkDistance: 16}"
+            })
+    void aLossCostsNeitherDowntimeNorAStateTransfer(String change) {
+        RunResult result = run(change);
+
+        assertPassed(result);
+        assertThat(metric(result, "latencyP50Millis")).isLessThan(3);
+        assertThat(metric(result, "downtimeSeconds")).isZero();
+        assertThat(metric(result, "stateTransfers")).isZero();
+    }
+
+    @Test
+    void aFullLogRequestsTheLostCheckpoints() {
+        RunResult result =
+                run("options.log={checkpointInterval: 2, watermarkDistance: 2}", "faults=[crash: {node: 2, at: 0s}]");
+
+        assertThat(metric(result, "latencyP50Millis")).isLessThan(3);
+    }
+
+    @Tag("ci")
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "network.topology.mesh.delay=150ms",
+                "network.topology.mesh.delay=500ms",
+                "network.topology.mesh.delay={exponential: {mean: 5ms}}",
+                "network.bandwidth=200kbps"
+            })
+    void aSlowClusterSendsFewExtraMessages(String change) {
+        double before = metric(run("network.loss=0", change, "runtimeRevision=7"), "messagesPerOperation");
+
+        assertThat(metric(run("network.loss=0", change), "messagesPerOperation"))
+                .isLessThan(1.1 * before);
+    }
+
+    @Test
+    void requestsBackOffWhileThereIsNoQuorum() {
+        String crashes = "faults=[crash: {node: [1, 2], at: 3s}]";
+        RunResult result = run("network.loss=0", crashes);
+        double extraPerOperation = metric(result, "messagesPerOperation")
+                - metric(run("network.loss=0", crashes, "runtimeRevision=7"), "messagesPerOperation");
+
+        // 10 doublings from 1 ms to 1 s, 16 batches in flight, and 2 replicas with 3 peers each
+        assertThat(extraPerOperation * result.operations().succeeded()).isBetween(1.0, 10.0 * 16 * 2 * 3);
+    }
+
+    @Test
+    void inOrderLinksGetNoRepair() {
+        assertThat(run("network.ordering=IN_ORDER").fingerprint())
+                .isEqualTo(run("network.ordering=IN_ORDER", "runtimeRevision=7").fingerprint());
+    }
+
+    private static RunResult run(String... changes) {
+        return Runner.run(ScenarioTree.parse(LOSSY).with(List.of(changes)).bind(), 1);
+    }
+
+    private static double metric(RunResult result, String name) {
+        return MetricValues.of(result).get(name).doubleValue();
+    }
+}
