@@ -73,7 +73,7 @@ class PbftByzantineTest {
                         "options={batching: {inlineBytes: 0}, log: {checkpointInterval: 4, watermarkDistance: 8}, "
                                 + "viewChangeTimeout: 100ms, statusInterval: 100ms, clients: {retryTimeout: 100ms}}",
                         "workload={openLoop: {start: 1s, arrivals: CONSTANT, rate: 200, operations: {keys: {count: 1}}}}",
-                        "duration=12s"));
+                        "duration=13s"));
         assertPassed(Runner.run(scenario, 1));
     }
 

@@ -63,13 +63,11 @@ class PbftDatagramLossTest {
 
     @Test
     void requestsBackOffWhileThereIsNoQuorum() {
-        String crashes = "faults=[crash: {node: [1, 2], at: 3s}]";
-        RunResult result = run("network.loss=0", crashes);
-        double extraPerOperation = metric(result, "messagesPerOperation")
-                - metric(run("network.loss=0", crashes, "runtimeRevision=7"), "messagesPerOperation");
+        RunResult result = run("network.loss=0", "faults=[crash: {node: [1, 2], at: 3s}]");
 
         // 10 doublings from 1 ms to 1 s, 16 batches in flight, and 2 replicas with 3 peers each
-        assertThat(extraPerOperation * result.operations().succeeded()).isBetween(1.0, 10.0 * 16 * 2 * 3);
+        assertThat(result.messages())
+                .hasEntrySatisfying("Nack", sent -> assertThat(sent.messages()).isBetween(1L, 10L * 16 * 2 * 3));
     }
 
     @Test

@@ -373,7 +373,7 @@ class ExperimentTest {
     @Test
     void anUndecidedCheckDoesNotPass() {
         ExperimentResult result = Experiment.of(small("faulty")
-                        .options(new FaultyProtocol.Options(FaultyProtocol.Bug.UNDECIDED, 1))
+                        .options(new FaultyProtocol.Options(FaultyProtocol.Bug.UNDECIDED, 1, false))
                         .build())
                 .seeds(1, 1)
                 .run();

@@ -35,7 +35,7 @@ class ConvergesWithinTest {
     }
 
     @Test
-    void whatComesTooLateAtTheEndIsSeenThere() {
+    void aMissedDeadlineIsReportedAtTheEndOfTheRun() {
         agreement.holds = false;
         assertThatThrownBy(() -> check.finish(111)).isInstanceOf(InvariantViolation.class);
     }
@@ -49,7 +49,7 @@ class ConvergesWithinTest {
     }
 
     @Test
-    void whereNodesCannotAgreeTheyHaveTheFullTimeFromWhenTheyCanAndThatIsSaid() {
+    void theCheckIsUndecidedAndItsDeadlineRestartsWhileConvergenceIsImpossible() {
         agreement.holds = false;
         agreement.isPossible = false;
         check.observe(120, 0, Tick.QUIET);

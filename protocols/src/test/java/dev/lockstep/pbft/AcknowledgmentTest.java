@@ -28,7 +28,7 @@ class AcknowledgmentTest extends SevenReplicas {
     }
 
     @Test
-    void whatCameBeforeItGaveUpItsViewItAcknowledgesThen() {
+    void anEarlyViewChangeIsAcknowledgedOnceTheBackupLeavesItsView() {
         backup.receive(3, viewChange(3));
         assertThat(backup.sentTo(1, ViewChangeAck.class)).isEmpty();
 
@@ -43,7 +43,7 @@ class AcknowledgmentTest extends SevenReplicas {
     }
 
     @Test
-    void whatComesThroughOthersOrWithAWrongCodeIsNotAcknowledged() {
+    void aForwardedOrUnauthenticatedViewChangeIsNotAcknowledged() {
         backup.givingUp().receive(4, viewChange(3)).receive(5, doubtful(5));
         assertThat(backup.sentTo(1, ViewChangeAck.class)).isEmpty();
     }
@@ -121,7 +121,7 @@ class AcknowledgmentTest extends SevenReplicas {
     }
 
     @Test
-    void whoAcknowledgesTwiceCountsOnce() {
+    void duplicateAcknowledgmentsCountOnce() {
         primary.givingUp();
         for (int sender : new int[] {2, 3, 4, 5}) {
             primary.receive(sender, viewChange(sender));
@@ -141,7 +141,7 @@ class AcknowledgmentTest extends SevenReplicas {
     // lost messages
 
     @Test
-    void aPrimaryThatMakesNoStepIsToldAgainWhatWasAcknowledged() {
+    void acknowledgmentsAreRetransmittedToAStalledPrimary() {
         backup.givingUp().receive(3, viewChange(3)).receive(4, viewChange(4));
         backup.context().clearEffects();
         backup.receive(5, status(5));
@@ -154,7 +154,7 @@ class AcknowledgmentTest extends SevenReplicas {
     // crashes
 
     @Test
-    void anAcknowledgementIsOnTheDiskBeforeItIsSaidAndIsNotContradictedAfterACrash() {
+    void anAcknowledgmentIsDurableBeforeItIsSentAndSurvivesACrash() {
         ReplicaUnderTest durable = new ReplicaUnderTest(2, 7, OPTIONS.withPersistence(Persistence.BACKGROUND));
         durable.givingUp().synced();
         durable.receive(3, viewChange(3));

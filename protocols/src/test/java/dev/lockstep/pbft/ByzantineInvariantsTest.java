@@ -28,21 +28,21 @@ class ByzantineInvariantsTest {
     private final Batch batch = ReplicaUnderTest.batch(four.put(10, "a"));
 
     @Test
-    void whatAByzantineReplicaTellsOfItselfBreaksNothing() {
+    void eventsOfAByzantineReplicaViolateNoInvariant() {
         commit(1, 0, batch);
         compromise(0);
         assertThatNoException().isThrownBy(() -> commit(0, 0, Batch.NULL));
     }
 
     @Test
-    void whatItSaidBeforeWasAPromiseStill() {
+    void aCommitFromBeforeTheCompromiseStillCounts() {
         commit(0, 0, Batch.NULL);
         compromise(0);
         assertThatThrownBy(() -> commit(1, 0, batch)).hasMessageContaining("agreement: replica 1 committed a batch");
     }
 
     @Test
-    void whoHasRecoveredIsACorrectReplicaAgain() {
+    void aRecoveredReplicaCountsAsCorrectAgain() {
         commit(1, 0, batch);
         compromise(0);
         observe(0, new NodeLifecycle.Rebooted());
@@ -63,7 +63,7 @@ class ByzantineInvariantsTest {
     }
 
     @Test
-    void whoWasNotRebootedDoesNotRecover() {
+    void aReplicaStaysFaultyWithoutAReboot() {
         commit(1, 0, batch);
         compromise(0);
         observe(0, recovered());
@@ -86,7 +86,7 @@ class ByzantineInvariantsTest {
     }
 
     @Test
-    void whoeverWasFaultyWhileTooManyWereIsNamed() {
+    void aViolationNamesTheReplicasThatExceededTheFaultLimit() {
         compromise(3);
         observe(3, new NodeLifecycle.Rebooted());
         observe(3, recovered());
@@ -101,7 +101,7 @@ class ByzantineInvariantsTest {
     }
 
     @Test
-    void whoSaysTooEarlyThatItHasRecoveredIsFound() {
+    void aPrematureReportOfRecoveryIsAViolation() {
         observe(1, new PbftEvent.CheckpointTaken(8, 5));
         assertThatThrownBy(() -> observe(0, new PbftEvent.RecoveryCompleted(16, 8, 5, 9)))
                 .hasMessageStartingWith("recovered-is-stable: replica 0 reports that it has recovered,"
@@ -118,7 +118,7 @@ class ByzantineInvariantsTest {
     }
 
     @Test
-    void whoVouchesForTwoBatchesIsNamedAndAnExceededPlanIsToldSo() {
+    void aViolationNamesDoubleVotersAndTheExceededFaultLimit() {
         compromise(0);
         compromise(1);
         vouch(2, MessageKind.COMMIT, 0, 1, batch.digest(), 0, 1, 2);
@@ -157,7 +157,7 @@ class ByzantineInvariantsTest {
     }
 
     @Test
-    void whoConcealsWhatItCommittedToIsNamed() {
+    void aViolationNamesAReplicaThatConcealsItsCommit() {
         compromise(0);
         vouch(2, MessageKind.COMMIT, 0, 1, batch.digest(), 0, 1, 2);
         Prepared known = new Prepared(1, 0, batch.digest(), null);
@@ -226,7 +226,7 @@ class ByzantineInvariantsTest {
     }
 
     @Test
-    void whoSendsDifferentViewChangesForOneViewIsNamed() {
+    void aViolationNamesAReplicaWithConflictingViewChanges() {
         observe(1, new PbftEvent.ViewChangeTaken(1, 3, 5));
         observe(2, new PbftEvent.ViewChangeTaken(1, 3, 6));
         observe(1, new PbftEvent.ViewChangeTaken(1, 0, 7));

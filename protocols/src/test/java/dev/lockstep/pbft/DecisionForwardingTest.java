@@ -22,7 +22,7 @@ class DecisionForwardingTest {
     private final Batch second = batch(alone.put(2, "b"));
 
     @Test
-    void whatFPlusOneOthersExecutedIsCommittedAndIsAnswered() {
+    void aBatchThatFPlusOnePeersReportIsExecuted() {
         alone.receive(0, told(0, 1, first));
         assertThat(alone.sentTo(alone.client(), Reply.class)).isEmpty();
 
@@ -33,7 +33,7 @@ class DecisionForwardingTest {
     }
 
     @Test
-    void whatOneSaysTwiceOrAnotherOneDeniesIsNotBelieved() {
+    void duplicateOrConflictingReportsDoNotCommitABatch() {
         alone.receive(0, told(0, 1, first)).receive(0, told(0, 1, first)).receive(1, told(1, 1, second));
 
         assertThat(alone.emitted(PbftEvent.Executed.class)).isEmpty();
@@ -61,7 +61,7 @@ class DecisionForwardingTest {
     }
 
     @Test
-    void whoTellsThatItWaitsForAViewIsToldWhatIsExecutedAndWhatFollows() {
+    void aPeerInAViewChangeIsSentPastAndFutureDecisions() {
         ReplicaUnderTest backup = new ReplicaUnderTest(1, 4, READS_AT_ONCE);
         backup.order(1, first);
         backup.receive(2, status(backup, false));
@@ -77,7 +77,7 @@ class DecisionForwardingTest {
     }
 
     @Test
-    void whatWasExecutedIsToldThoughANewViewOrdersItAgain() {
+    void anExecutedBatchIsForwardedEvenIfANewViewOrdersItAgain() {
         ReplicaUnderTest backup = new ReplicaUnderTest(1, 4, READS_AT_ONCE);
         backup.order(1, first);
         backup.replica().log.beginView();
@@ -87,7 +87,7 @@ class DecisionForwardingTest {
     }
 
     @Test
-    void whereFPlusOneRepliesAreEnoughNobodyIsTold() {
+    void nothingIsForwardedIfClientsNeedOnlyFPlusOneReplies() {
         ReplicaUnderTest backup = ReplicaUnderTest.backup();
         backup.order(1, first);
         backup.receive(2, status(backup, false));

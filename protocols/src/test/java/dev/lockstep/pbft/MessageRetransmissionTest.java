@@ -22,7 +22,7 @@ class MessageRetransmissionTest {
     private final ReplicaUnderTest backup = ReplicaUnderTest.backup();
 
     @Test
-    void whatIsOnlyOnItsWayIsNotSentAgain() {
+    void aMessageThatMayBeInFlightIsNotRetransmitted() {
         accept(backup);
         backup.context().advance(INTERVAL.minusNanos(1));
         backup.receive(3, status(0));
@@ -31,7 +31,7 @@ class MessageRetransmissionTest {
     }
 
     @Test
-    void anIntervalLaterItIsSentAgainAsItMustBeLost() {
+    void aMessageIsRetransmittedAfterOneStatusInterval() {
         accept(backup);
         backup.context().advance(INTERVAL);
         backup.receive(3, status(0));
@@ -41,7 +41,7 @@ class MessageRetransmissionTest {
     }
 
     @Test
-    void onlyWhatLiesBehindWhatIsSettledIsSentAgain() {
+    void aSlotThatThePeerHasCommittedIsNotRetransmitted() {
         accept(backup);
         backup.context().advance(INTERVAL);
         backup.receive(3, status(1));

@@ -55,7 +55,7 @@ class LeadershipTransferTest {
     }
 
     @Test
-    void whatWasLostIsSaidAgainInALaterRoundWhenTheTargetAnswersAHeartbeat() {
+    void aLostTimeoutNowIsRetransmittedAfterALaterHeartbeatResponse() {
         leader.acknowledges(3, 2);
         transferTo(3, 7);
         leader.expire(RaftTimer.HEARTBEAT);
@@ -121,7 +121,7 @@ class LeadershipTransferTest {
     }
 
     @Test
-    void ifNobodyTakesOverThoseWhoWaitMustSearch() {
+    void waitingClientsGetNoLeaderHintIfNoServerTakesOver() {
         leader.acknowledges(3, 2);
         transferTo(3, 7);
         leader.request(put(8));
@@ -240,7 +240,7 @@ class LeadershipTransferTest {
     }
 
     @Test
-    void whoHasLostItsVoteMeanwhileStaysSilent() {
+    void aTargetThatIsNoLongerAVoterIgnoresTimeoutNow() {
         ServerUnderTest target = ServerUnderTest.followerWithLog(OPTIONS, 2, 1);
         BitSet others = new BitSet();
         others.set(1, 5);
@@ -253,7 +253,7 @@ class LeadershipTransferTest {
     }
 
     @Test
-    void whoStartedAgainFirstHearsTheLeaderBeforeItObeys() {
+    void aRestartedTargetIgnoresTimeoutNowUntilItKnowsTheLeader() {
         ServerUnderTest target = ServerUnderTest.followerWithLog(OPTIONS, 2, 1);
         ServerUnderTest restarted = ServerUnderTest.restarted(target.context.storage(), OPTIONS);
 

@@ -69,7 +69,7 @@ class LinearizabilityTest {
     }
 
     @Test
-    void whatIsPendingMayHaveTakenPlaceOrNot() {
+    void aPendingWriteMayOrMayNotHaveTakenEffect() {
         history.invoke(nextId++, 0, 0, "x=1");
         done("x", 10, 20, 0);
         done("x", 30, 40, 1);
@@ -77,7 +77,7 @@ class LinearizabilityTest {
     }
 
     @Test
-    void whatIsPendingTakesPlaceOnceAtMost() {
+    void aPendingWriteTakesEffectAtMostOnce() {
         history.invoke(nextId++, 0, 0, "x=1");
         done("x", 10, 20, 1);
         done("x=2", 30, 40, 2);
@@ -86,7 +86,7 @@ class LinearizabilityTest {
     }
 
     @Test
-    void whatWasGivenUpMayTakePlaceLongAfterwards() {
+    void anAbandonedWriteMayTakeEffectMuchLater() {
         history.invoke(nextId++, 0, 0, "x=1");
         history.unknown(0);
         done("x=2", 100, 110, 2);
@@ -103,7 +103,7 @@ class LinearizabilityTest {
     }
 
     @Test
-    void whatFailedDidNotTakePlace() {
+    void aFailedWriteHasNoEffect() {
         history.invoke(nextId++, 0, 0, "x=1");
         history.fail(0, 10);
         done("x", 20, 30, 1);
@@ -126,7 +126,7 @@ class LinearizabilityTest {
     }
 
     @Test
-    void whatEndsInTheSameNanosecondAsAnotherBeginsOverlapsIt() {
+    void operationsThatMeetInOneNanosecondAreConcurrent() {
         done("x=1", 0, 10, 1);
         done("x", 10, 10, 0);
         assertThat(verdict()).isInstanceOf(Linearizable.class);

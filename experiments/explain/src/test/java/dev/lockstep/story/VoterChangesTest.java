@@ -11,7 +11,6 @@ class VoterChangesTest {
 
     private static final String TWO_LEADERS = """
             protocol: raft
-            runtimeRevision: 6 # the seeds were found with it
             nodes: %d
             options: {membership: {ownTermFirst: false}}
             workload: {openLoop: {rate: 10}}
@@ -24,25 +23,25 @@ class VoterChangesTest {
 
     @Test
     void aTraceNamesTheChangeOfEachLeader() {
-        assertThat(changes(TWO_LEADERS.formatted(4), 232))
+        assertThat(changes(TWO_LEADERS.formatted(4), 67))
                 .containsExactly(
-                        "node 1 removes node 0 from the voters and uses configuration {1, 2, 3}",
-                        "node 0 removes node 1 from the voters and uses configuration {0, 2, 3}");
+                        "node 3 removes node 0 from the voters and uses configuration {1, 2, 3}, learners {0}",
+                        "node 0 removes node 2 from the voters and uses configuration {0, 1, 3}");
     }
 
     @Test
     void changesBeforeTheLeadersDivergedAreOmitted() {
-        assertThat(changes(TWO_LEADERS.formatted(6), 297))
+        assertThat(changes(TWO_LEADERS.formatted(6), 230))
                 .containsExactly(
-                        "node 3 removes node 0 from the voters and uses configuration {2, 3, 4}",
-                        "node 4 adds node 1 to the voters and uses configuration {0, 1, 2, 3, 4}");
+                        "node 0 removes node 0 from the voters and uses configuration {2, 3, 4, 5}",
+                        "node 5 adds node 1 to the voters and uses configuration {1, 2, 3, 4, 5}");
     }
 
     @Test
     void aTraceOfRaftOmitsTheRoundsOfMessagesThatBftProtocolsGet() {
         Story story = Recording.of(
                         Scenario.fromYaml(TWO_LEADERS.formatted(4)),
-                        232,
+                        67,
                         null,
                         Recording.USUAL_EVENTS,
                         ProgressListener.NONE)

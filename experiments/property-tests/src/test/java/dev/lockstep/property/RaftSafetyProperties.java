@@ -4,11 +4,14 @@ import static dev.lockstep.scenario.Verdicts.assertPassed;
 import static dev.lockstep.scenario.Verdicts.assertPassedExcept;
 
 import dev.lockstep.sampling.FullSample;
+import dev.lockstep.scenario.CheckStatus;
+import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Tag;
 import net.jqwik.api.domains.Domain;
+import net.jqwik.api.statistics.Statistics;
 
 /** What Raft promises whatever goes wrong, and what it promises when nothing goes wrong any more. */
 @Domain(LockstepDomain.class)
@@ -36,6 +39,10 @@ class RaftSafetyProperties {
                     Scenario scenario,
             @ForAll long seed) {
         // recovery must pass, but a wait during the faults may exceed the limit of progress
-        assertPassedExcept(Simulations.check(scenario, seed), "progress");
+        RunResult result = Simulations.check(scenario, seed);
+        assertPassedExcept(result, "progress");
+        Statistics.label("verdict")
+                .collect(result.status())
+                .coverage(verdicts -> verdicts.check(CheckStatus.PASSED).percentage(percent -> percent >= 95));
     }
 }

@@ -10,7 +10,6 @@ import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.Metrics;
 import dev.lockstep.page.Chart;
 import dev.lockstep.realtime.Threads;
-import dev.lockstep.sampling.LongerRuns;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.Comparison;
 import dev.lockstep.scenario.Prediction;
@@ -138,7 +137,7 @@ class RealThreadsTest {
         assertThat(errors.toString().contains("is invalid"))
                 .isEqualTo(real.whyInvalid().isPresent());
 
-        real = real.operations().succeeded() > 0 ? real : runWithSuccess();
+        real = runWithSuccess();
         RealThreadsResult quiet =
                 resultOf(passedRun(real, 1, 0), passedRun(real, 2, 0)).assertPassed();
         assertThat(quiet.estimate(Metrics.LIVE_HEAP).mean())
@@ -154,12 +153,13 @@ class RealThreadsTest {
     }
 
     private static RealResult runWithSuccess() {
-        return LongerRuns.until(
-                result -> result.operations().succeeded() > 0,
-                ECHO.duration(),
-                duration -> new RealRun(
-                                ECHO.toBuilder().duration(duration).build(), 1, Threads.perReplica(), Duration.ZERO)
-                        .execute());
+        RealRun run = new RealRun(
+                ECHO.toBuilder().duration(Duration.ofMinutes(1)).build(), 1, Threads.perReplica(), Duration.ZERO);
+        return run.execute((nowNanos, endNanos, events) -> {
+            if (run.operations().succeeded() >= 50) {
+                run.stop();
+            }
+        });
     }
 
     @Test
@@ -173,7 +173,10 @@ class RealThreadsTest {
                         * Metrics.value(real, Metrics.REPLICA_ALLOCATION_PER_OPERATION)
                                 .orElseThrow())
                 .isCloseTo(Metrics.value(real, Metrics.ALLOCATION_PER_OPERATION).orElseThrow(), within(1e-6));
-        assertThat(Metrics.value(real, Metrics.REPLICA_HEAP).orElseThrow()).isStrictlyBetween(0.0, 0.01);
+
+        // a stopped run does not measure the heap of its replicas
+        RealResult complete = new RealRun(ECHO, 1, Threads.perReplica(), Duration.ZERO).execute();
+        assertThat(Metrics.value(complete, Metrics.REPLICA_HEAP).orElseThrow()).isStrictlyBetween(0.0, 0.01);
     }
 
     @Test

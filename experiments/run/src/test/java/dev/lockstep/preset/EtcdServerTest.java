@@ -39,12 +39,19 @@ class EtcdServerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, 5000, 1", "0, 300, 0", "1, 5000, 0"})
-    void onlyALeaderWhoseSyncOutlastsTheElectionTimeoutIsReplaced(int node, int fsyncMillis, int changes) {
+    @CsvSource({"0, 5000, 1, 25", "0, 300, 0, 0", "1, 5000, 0, 7"})
+    void onlyALeaderWhoseSyncOutlastsTheElectionTimeoutIsReplaced(
+            int node, int fsyncMillis, int changes, int maxUnserved) {
         RunResult result = simulate("", WRITES, slowDisk(node, fsyncMillis));
 
-        // over 1 % of the requests may time out at the slow member
-        assertPassedExcept(result, "progress");
+        if (maxUnserved == 0) {
+            assertPassed(result);
+        } else {
+            // over 1 % of the requests time out at a stalled member
+            assertPassedExcept(result, "progress");
+        }
+        assertThat(result.operations().invoked() - result.operations().succeeded())
+                .isLessThanOrEqualTo(maxUnserved);
         assertThat(result.measures().get("leaderChanges").intValue()).isEqualTo(changes);
     }
 

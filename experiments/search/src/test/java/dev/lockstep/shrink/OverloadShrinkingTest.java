@@ -10,16 +10,17 @@ import org.junit.jupiter.api.Test;
 class OverloadShrinkingTest {
 
     @Test
-    void halfOfTheNodesAreTriedInPlaceOfAll() {
+    void anOverloadShrinksToHalfOfItsNodes() {
         Fault all = overload("0, 1, 2, 3").faults().get(0);
         Fault half = overload("2, 3").faults().get(0);
 
         assertThat(FaultSimplifier.simpler(all, 5)).contains(half);
-        assertThat(FaultSimplifier.complexity(half)).isNotEqualTo(FaultSimplifier.complexity(all));
+        assertThat(FaultSimplifier.complexity(half).parts())
+                .isLessThan(FaultSimplifier.complexity(all).parts());
     }
 
     @Test
-    void inASmallerClusterThoseThatAreLeftStayOverloaded() {
+    void theRemainingNodesOfASmallerClusterStayOverloaded() {
         assertThat(FaultRemapper.into(overload("0, 4"), new Cluster(5, 0), new Cluster(3, 0)))
                 .startsWith(overload("0"));
     }

@@ -75,7 +75,7 @@ class SwimNodeTest {
     }
 
     @Test
-    void whoAnswersNobodyIsSuspectedAndDeclaredDeadWhenItsTimeIsOver() {
+    void aSilentMemberIsSuspectedAndDeclaredDeadAfterTheTimeout() {
         start(PLAIN);
         nextPing();
         int target = lastReceiver();
@@ -206,7 +206,7 @@ class SwimNodeTest {
     }
 
     @Test
-    void whoLeavesSaysSoAsOftenAsAnyNewsAndThenIsSilent() {
+    void aLeavingMemberGossipsItsDepartureLikeAnyUpdateAndThenStops() {
         start(PLAIN);
         node.receive(context, CLIENT, new Request(4, new MembershipChange.Leave(SELF)));
         int goodbyes = 0;
@@ -224,7 +224,7 @@ class SwimNodeTest {
     }
 
     @Test
-    void whoLeavesWhenNobodyIsLeftToHearItIsGoneAtOnce() {
+    void theLastLiveMemberLeavesImmediately() {
         start(PLAIN);
         for (int other = 0; other < 10; other++) {
             if (other != SELF) {
@@ -238,7 +238,7 @@ class SwimNodeTest {
     }
 
     @Test
-    void whoTakesMostForDeadTriesUpToKOfThemAtATime() {
+    void aMemberThatConsidersMostPeersDeadReconnectsToAtMostKAtOnce() {
         start(PLAIN);
         for (int other = 0; other < 10; other++) {
             if (other != SELF) {
@@ -255,7 +255,7 @@ class SwimNodeTest {
     }
 
     @Test
-    void whoComesBackDoesNotJudgeAProbeOfItsEarlierMembership() {
+    void aRejoinedMemberIgnoresAProbeFromBeforeItLeft() {
         start(PLAIN);
         node.receive(context, CLIENT, new Request(4, new MembershipChange.Leave(SELF)));
         while (context.isSet(SwimTimer.PROBE)) {
@@ -272,7 +272,7 @@ class SwimNodeTest {
     }
 
     @Test
-    void whoComesBackDeclaresThoseDeadWhomItSuspectedWhenItLeft() {
+    void aRejoinedMemberDeclaresItsEarlierSuspectsDead() {
         start(PLAIN);
         node.receive(context, CLIENT, new Request(4, new MembershipChange.Leave(SELF)));
         hear(Update.of(OTHER, Status.SUSPECT, 0, 1));

@@ -221,6 +221,7 @@ class FailedCodeTest {
     @Test
     void aNodeThatCrashesOnARealThreadStartsAgainToo() {
         Scenario crashing = scenario(Bug.REPLICA).toBuilder()
+                .options(new FaultyProtocol.Options(Bug.REPLICA, 10, true))
                 .checks(Checks.defaults().withNodeFailures(NodeFailures.CRASH, Duration.ofMillis(1)))
                 .duration(Duration.ofMinutes(1))
                 .build();
@@ -233,9 +234,7 @@ class FailedCodeTest {
             }
         });
 
-        // the clients never retry what a crash has lost, and timing decides how many of those requests are overdue at
-        // the end
-        assertPassedExcept(result.asRunResult(), "progress");
+        assertPassed(result);
         assertThat(result.operations().succeeded()).isGreaterThanOrEqualTo(10L * (crashing.nodes() + 4));
         assertThat(result.measures().get("nodeFailures").longValue()).isGreaterThan(3);
     }

@@ -1,6 +1,6 @@
 package dev.lockstep.scenario.engine;
 
-import static dev.lockstep.scenario.Verdicts.assertPassedExcept;
+import static dev.lockstep.scenario.Verdicts.assertPassed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -41,7 +41,8 @@ class ProcessLifecycleTest {
 
     private static Scenario scenario(Bug bug, String more) {
         return Scenario.fromYaml("{protocol: faulty, nodes: 3, clients: 2, duration: 500ms,"
-                + " workload: {openLoop: {start: 0s, rate: 1000}}, options: {bug: " + bug + "}, " + more + "}");
+                + " workload: {openLoop: {start: 0s, rate: 1000}}, options: {retries: true, bug: " + bug + "}, " + more
+                + "}");
     }
 
     private Run prepare(Bug bug, String more) {
@@ -128,8 +129,7 @@ class ProcessLifecycleTest {
         RunResult result = prepare(Bug.EXIT_AT_FAULT, "faults: [{diskErrors: {node: 0, at: 100ms, lasts: 100ms}}]")
                 .execute(ProgressListener.NONE);
 
-        // requests to the exited node are never retried
-        assertPassedExcept(result, "progress");
+        assertPassed(result);
         assertThat(ofNodeZero)
                 .containsExactly(
                         new NodeLifecycle.Started(false),
@@ -143,7 +143,7 @@ class ProcessLifecycleTest {
         RunResult result = prepare(Bug.EXIT_AT_FAULT, "faults: [{stop: {node: 0, at: 100ms, timeout: 1h}}]")
                 .execute(ProgressListener.NONE);
 
-        assertPassedExcept(result, "progress");
+        assertPassed(result);
         assertThat(ofNodeZero)
                 .containsExactly(new NodeLifecycle.Started(false), new NodeLifecycle.Crashed(DiskFate.KEEP));
     }
@@ -166,7 +166,7 @@ class ProcessLifecycleTest {
 
     @Test
     void aSupervisorRestartsAProcessThatExitsButNotOneThatDeadlocks() {
-        assertPassedExcept(prepare(Bug.EXIT, CRASHES).execute(ProgressListener.NONE), "progress");
+        assertPassed(prepare(Bug.EXIT, CRASHES).execute(ProgressListener.NONE));
         assertThat(ofNodeZero).contains(new NodeLifecycle.Started(true));
 
         Violation deadlock =
