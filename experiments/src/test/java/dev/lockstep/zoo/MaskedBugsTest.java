@@ -20,6 +20,8 @@ class MaskedBugsTest {
                     "protocol: raft, nodes: 4, options: {reads: {mode: READ_INDEX}}, administration: [{at: 2s, action: {removeServer: {server: 3}}}], faults: [crash: {at: 4s, node: 3}, crash: {at: 4s, node: follower}]",
             "reboot",
                     "protocol: pbft, nodes: 4, network: {ordering: DATAGRAM, loss: 0.05}, options: {recovery: {period: 1s}}, faults: [reboot: {node: 1, at: 1s, takes: 100ms}]",
+            "slow reboot",
+                    "protocol: pbft, nodes: 4, network: {topology: {mesh: {delay: 100ms}}}, options: {recovery: {period: 1s}}, faults: [reboot: {node: 1, at: 1s, takes: 100ms}]",
             "transfer",
                     "protocol: pbft, nodes: 4, preload: {size: 1MB, valueSize: 1kB}, options: {log: {checkpointInterval: 4}}, faults: [crash: {node: 1, at: 1s, restartAfter: 1s, disk: WIPE}, dropMessages: {type: Data, at: 1s, lasts: 5s, share: 0.1}]",
             "failover", "protocol: pbft, nodes: 4, faults: [crash: {node: 0, at: 1s}]",
@@ -34,7 +36,7 @@ class MaskedBugsTest {
                 "removal | raft/Confirmations | acknowledged.use(configuration); | {} | of the current voters",
                 "removal | raft/Configuration | this == other | true | a removed server",
                 "reboot | pbft/Estimation | && isSupported(candidate) | && true | the estimate covers",
-                "reboot | pbft/ProactiveNode | latest == null | latest != null | retransmits until it ends",
+                "slow reboot | pbft/ProactiveNode | latest == null | latest != null | retransmits until it ends",
                 "transfer | pbft/PartitionFetcher | fetch.sentNanos <= overdueNanos | false | beyond its timeout",
                 "failover | pbft/ViewChanges | && newViews.hasQuorum() | && false | builds its view",
                 "pinned | gossip/antientropy/AntiEntropyClient | leave(context, expired.replica); } | } leave(context, expired.replica); | stays"
