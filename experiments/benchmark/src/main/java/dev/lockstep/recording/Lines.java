@@ -6,11 +6,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.ImmutableSortedMap;
 import dev.lockstep.check.Undecided;
 import dev.lockstep.data.LockstepMapper;
-import dev.lockstep.metric.CommonMetrics;
+import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.WindowMetrics;
 import dev.lockstep.node.RecordClass;
 import dev.lockstep.protocol.LowerBound;
-import dev.lockstep.protocol.Metric;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.RealResult;
@@ -25,7 +24,6 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Converts sessions and runs to spool lines. */
@@ -49,7 +47,7 @@ final class Lines {
                 Machine.current());
     }
 
-    static RunLine run(int number, Cell cell, RunResult result) {
+    static RunLine run(int number, Cell cell, RunResult result, boolean listsRevisions) {
         Scenario scenario = cell.scenario();
         return new RunLine(
                 number,
@@ -70,7 +68,7 @@ final class Lines {
                 result.wallSeconds(),
                 result.cpuSeconds(),
                 Recorder.text(Instant.now()),
-                withVerdict(stored(result, scenario), result.status(), result.undecided()),
+                withVerdict(stored(result, scenario, listsRevisions), result.status(), result.undecided()),
                 WholeResult.of(result));
     }
 
@@ -78,7 +76,7 @@ final class Lines {
      * Converts a run on real threads. Its CPU time spans many threads, including Maven's, so it appears only in the
      * full result.
      */
-    static RunLine run(int number, Cell cell, RealResult result) {
+    static RunLine run(int number, Cell cell, RealResult result, boolean listsRevisions) {
         Scenario scenario = cell.scenario();
         return new RunLine(
                 number,
@@ -99,7 +97,8 @@ final class Lines {
                 result.seconds(),
                 null,
                 Recorder.text(Instant.now()),
-                withVerdict(stored(result.asRunResult(), scenario), result.status(), result.undecided()),
+                withVerdict(
+                        stored(result.asRunResult(), scenario, listsRevisions), result.status(), result.undecided()),
                 JsonNodeFactory.instance.pojoNode(result));
     }
 
@@ -125,7 +124,7 @@ final class Lines {
      * Returns the finite metric values, since JSON cannot represent others, plus the revision of the metric
      * definitions.
      */
-    private static Map<String, Double> stored(RunResult result, Scenario scenario) {
+    private static Map<String, Double> stored(RunResult result, Scenario scenario, boolean listsRevisions) {
         Map<String, Number> metrics = new LinkedHashMap<>(RunFigures.of(result));
         if (result.window() == null && result.operations().invoked() > 0) {
             // in the sweep of an earlier release, these do not have the current definition
@@ -138,11 +137,13 @@ final class Lines {
             }
         });
         LowerBound.namesIn(metrics, List.of()).forEach(name -> finite.put(RunLine.LOWER_BOUND + name, 1.0));
+        Map<String, Integer> revisions = MetricRegistry.revisionsOf(Protocols.named(scenario.protocol()));
         finite.put(
                 RunLine.METRICS_REVISION,
-                Stream.concat(CommonMetrics.OF_RUN.stream(), Protocols.named(scenario.protocol()).metrics().stream())
-                        .mapToDouble(Metric::revision)
-                        .sum());
+                revisions.values().stream().mapToDouble(Integer::doubleValue).sum());
+        if (listsRevisions) {
+            revisions.forEach((name, revision) -> finite.put(RunLine.REVISION + name, revision.doubleValue()));
+        }
         return finite;
     }
 

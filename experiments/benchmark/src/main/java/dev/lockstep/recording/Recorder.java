@@ -35,6 +35,7 @@ public final class Recorder implements SweepSink, AutoCloseable {
     private final @Nullable HistoryFiles files;
     private final Consumer<String> warnings;
     private final Set<String> scenarios = new HashSet<>();
+    private final Set<String> protocols = new HashSet<>();
     private @Nullable LineSink sink;
     private @Nullable String session;
     private @Nullable Cell latest;
@@ -103,7 +104,7 @@ public final class Recorder implements SweepSink, AutoCloseable {
     public void add(Scenario scenario, Map<String, String> parameters, RealResult result) {
         if (files != null) {
             Cell cell = cellOf(scenario, parameters);
-            add(cell, Lines.run(runs, cell, result));
+            add(cell, Lines.run(runs, cell, result, hasNewProtocol(cell)));
         }
     }
 
@@ -155,7 +156,7 @@ public final class Recorder implements SweepSink, AutoCloseable {
     }
 
     private void add(Cell cell, RunResult result) {
-        add(cell, Lines.run(runs, cell, result));
+        add(cell, Lines.run(runs, cell, result, hasNewProtocol(cell)));
     }
 
     /**
@@ -173,6 +174,10 @@ public final class Recorder implements SweepSink, AutoCloseable {
         return known;
     }
 
+    private boolean hasNewProtocol(Cell cell) {
+        return !protocols.contains(cell.scenario().protocol());
+    }
+
     private void add(Cell cell, RunLine run) {
         runs++;
         String hash = cell.scenarioHash();
@@ -185,7 +190,9 @@ public final class Recorder implements SweepSink, AutoCloseable {
             }
             scenarios.add(hash);
         }
-        if (!write(Spool.RUN, run)) {
+        if (write(Spool.RUN, run)) {
+            protocols.add(run.protocol());
+        } else {
             lost++;
         }
     }

@@ -64,6 +64,10 @@ public record RunLine(
     /** The sum of the revisions of the run's metrics, which changes when a definition does. Old runs do not have it. */
     public static final String METRICS_REVISION = "metricsRevision";
 
+    /** Precedes the name of a metric in a figure with its nonzero revision. Only a session's first run of each protocol has these. */
+    @Internal
+    public static final String REVISION = "revision.";
+
     /** Precedes the name of a metric in a figure that is 1 if its value is only a lower bound, and absent otherwise. */
     @Internal
     public static final String LOWER_BOUND = "lowerBound.";

@@ -1,5 +1,6 @@
 package dev.lockstep.history;
 
+import dev.lockstep.recording.RunLine;
 import dev.lockstep.store.AtomicFiles;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -18,6 +19,8 @@ final class Export {
             "r.*, s.kind, s.subject, s.started_at, s.lockstep_version, s.commit, s.changed, s.host, s.system,"
                     + " s.processors, s.jvm";
     private static final String TABLES = " FROM runs r JOIN sessions s USING (session) ";
+
+    private static final String VALUES = "(FROM figures WHERE NOT starts_with(name, '" + RunLine.REVISION + "'))";
     private static final String JSON = "c.content AS scenario_content, w.result";
     private static final String JSON_TABLES = "JOIN results w USING (run) JOIN scenarios c USING (scenario_hash)";
     private static final String ORDER = " ORDER BY r.finished_at, r.run";
@@ -68,7 +71,7 @@ final class Export {
     private String wide(boolean isWithJson) {
         List<String> names = database.query(
                 row -> row.getString(1),
-                "SELECT DISTINCT f.name" + TABLES + "JOIN figures f USING (run) WHERE " + condition.sql(),
+                "SELECT DISTINCT f.name" + TABLES + "JOIN " + VALUES + " f USING (run) WHERE " + condition.sql(),
                 condition.values());
         String figures = names.stream()
                 .sorted(MetricOrder.ORDER)
@@ -82,7 +85,8 @@ final class Export {
 
     /** Returns a query with each run's metrics as one JSON object. */
     private String nested() {
-        return "SELECT " + COLUMNS + ", (SELECT json_group_object(f.name, f.value) FROM figures f WHERE f.run = r.run)"
-                + " AS figures, " + JSON + TABLES + JSON_TABLES + " WHERE " + condition.sql() + ORDER;
+        return "SELECT " + COLUMNS + ", (SELECT json_group_object(f.name, f.value) FROM " + VALUES
+                + " f WHERE f.run = r.run)" + " AS figures, " + JSON + TABLES + JSON_TABLES + " WHERE "
+                + condition.sql() + ORDER;
     }
 }

@@ -5,6 +5,7 @@ import dev.lockstep.check.Undecided;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.NameOrder;
 import dev.lockstep.measure.Availability;
+import dev.lockstep.recording.RunLine;
 import dev.lockstep.sweep.RunFigures;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -154,6 +155,7 @@ final class RunQueries {
     private static Map<String, Double> figures(String json) {
         SortedMap<String, Double> figures = new TreeMap<>(MetricOrder.ORDER);
         fields(json).forEach((name, value) -> figures.put(name, value.doubleValue()));
+        figures.keySet().removeIf(name -> name.startsWith(RunLine.REVISION));
         return figures;
     }
 

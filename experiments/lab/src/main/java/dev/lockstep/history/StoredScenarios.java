@@ -1,12 +1,14 @@
 package dev.lockstep.history;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.metric.CommonMetrics;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.ResourceMetrics;
 import dev.lockstep.recording.RunLine;
 import dev.lockstep.scenario.ProcessMetric;
+import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.store.ScenarioIdentity;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,7 +34,9 @@ final class StoredScenarios {
      * adds a field with a default.
      */
     JsonNode identity(String hash) {
-        return ScenarioIdentity.acrossVersions(content(hash));
+        JsonNode identity = ScenarioIdentity.acrossVersions(content(hash));
+        // a trend spans revisions anyway, and must continue when a baseline pins its own after an upgrade
+        return identity instanceof ObjectNode fields ? fields.without(ScenarioTree.REVISION) : identity;
     }
 
     /** Returns the registered metrics of a scenario's runs. */
@@ -63,8 +67,9 @@ final class StoredScenarios {
                 .reduce(MetricRegistry.common().with(CommonMetrics.OF_HISTORY), MetricRegistry::and)
                 .withReported(database.query(
                         row -> row.getString(1),
-                        "SELECT DISTINCT name FROM figures WHERE name <> ? ORDER BY name",
-                        RunLine.METRICS_REVISION));
+                        "SELECT DISTINCT name FROM figures WHERE name <> ? AND NOT starts_with(name, ?) ORDER BY name",
+                        RunLine.METRICS_REVISION,
+                        RunLine.REVISION));
     }
 
     private JsonNode content(String hash) {

@@ -31,7 +31,7 @@ final class TrendQueries {
                 md5(json_merge_patch(content, '{"options": {"initialState": null}, "faults": null}')) AS setting
             FROM scenarios
         ), wanted AS (
-            SELECT r.run, r.scenario, r.clock, r.held, r.cpu_seconds, r.events,
+            SELECT r.run, r.scenario, r.protocol, r.clock, r.held, r.cpu_seconds, r.events,
                 s.kind IN ('saturate', 'tune', 'diagnose') AS is_search,
                 CASE WHEN is_search THEN json_object('search', s.kind) ELSE r.parameters END AS parameters,
                 CASE WHEN is_search THEN arg_min(r.scenario_hash, r.number) OVER (PARTITION BY r.session, r.scenario)
@@ -45,7 +45,7 @@ final class TrendQueries {
             WHERE $filter
             WINDOW trials AS (PARTITION BY r.session, setting)
         ), batches AS (
-            SELECT scenario, parameters, clock, is_search, hash, period, revision,
+            SELECT scenario, parameters, clock, is_search, hash, period, revision, min(protocol) AS protocol,
                 count(*) AS runs, count(*) FILTER (NOT held) AS failed,
                 sum(cpu_seconds) AS cpu, (sum(events) FILTER (cpu_seconds IS NOT NULL))::DOUBLE AS events
             FROM wanted GROUP BY ALL
@@ -68,10 +68,12 @@ final class TrendQueries {
 
     private final Database database;
     private final StoredScenarios scenarios;
+    private final StoredDefinitions definitions;
 
     TrendQueries(Database database) {
         this.database = database;
         this.scenarios = new StoredScenarios(database);
+        this.definitions = new StoredDefinitions(database);
     }
 
     /**
@@ -97,7 +99,7 @@ final class TrendQueries {
         return trends;
     }
 
-    private static void add(ResultSet row, Map<Label, Map<String, List<Batch>>> labels) throws SQLException {
+    private void add(ResultSet row, Map<Label, Map<String, List<Batch>>> labels) throws SQLException {
         Label label = new Label(
                 row.getString("scenario"),
                 row.getString("parameters"),
@@ -112,6 +114,7 @@ final class TrendQueries {
             batch = new Batch(
                     period,
                     revision,
+                    definitions.revisions(row.getString("protocol"), revision),
                     row.getLong("runs"),
                     row.getLong("failed"),
                     row.getDouble("cpu"),
@@ -120,7 +123,7 @@ final class TrendQueries {
             batches.add(batch);
         }
         String name = row.getString("name");
-        if (name != null && !name.equals(RunLine.METRICS_REVISION)) {
+        if (name != null && !name.equals(RunLine.METRICS_REVISION) && !name.startsWith(RunLine.REVISION)) {
             batch.values()
                     .put(
                             name,

@@ -32,11 +32,13 @@ final class TrendSeries {
      * Runs of one period that share the definitions of their metrics.
      *
      * @param revision see {@link RunLine#METRICS_REVISION}; 0 for runs that have none
+     * @param revisions the nonzero revision of each metric; empty if they are unknown
      * @param events the total events of the runs whose CPU time is known
      */
     record Batch(
             String period,
             int revision,
+            Map<String, Integer> revisions,
             long runs,
             long failed,
             double cpuSeconds,
@@ -46,7 +48,7 @@ final class TrendSeries {
     private final boolean isSearch;
     private final MetricRegistry metrics;
     private final SortedMap<String, List<Batch>> periods = new TreeMap<>();
-    private final int revision;
+    private final Batch latest;
     private final Set<String> redefined = new TreeSet<>();
 
     /** Creates a series. For the probes of a search, a period's value is the best one rather than the mean. */
@@ -57,8 +59,7 @@ final class TrendSeries {
                 .toList());
         batches.forEach(batch -> periods.computeIfAbsent(batch.period(), first -> new ArrayList<>())
                 .add(batch));
-        revision = Collections.max(batches, Comparator.comparing(Batch::period).thenComparingInt(Batch::revision))
-                .revision();
+        latest = Collections.max(batches, Comparator.comparing(Batch::period).thenComparingInt(Batch::revision));
     }
 
     Trend trend(String scenario, SortedMap<String, String> parameters, String clock, List<String> measures) {
@@ -96,8 +97,7 @@ final class TrendSeries {
             double best = metrics.require(name).direction() == Metric.Direction.HIGHER ? values.max() : values.min();
             means.put(name, isSearch ? best : values.sum() / values.runs());
             long censored = batches.stream()
-                    .filter(batch -> batch.revision() == revision
-                            || metrics.require(name).revision() == 0)
+                    .filter(batch -> hasLatestDefinition(batch, name))
                     .mapToLong(batch -> (long) sum(batch.values(), RunLine.LOWER_BOUND + name))
                     .sum();
             if (!isSearch && censored > 0) {
@@ -149,7 +149,17 @@ final class TrendSeries {
                 && values.min() == 0
                 && !metric.absence().isEmpty()
                 && !CommonMetrics.OF_RUN.contains(metric);
-        return batch.revision() == revision || (metric.revision() == 0 && !mayBePlaceholder);
+        return batch.revision() == latest.revision()
+                || (hasLatestDefinition(batch, metric.name()) && !mayBePlaceholder);
+    }
+
+    private boolean hasLatestDefinition(Batch batch, String name) {
+        if (batch.revisions().isEmpty() || latest.revisions().isEmpty()) {
+            return batch.revision() == latest.revision()
+                    || metrics.require(name).revision() == 0;
+        }
+        return MetricRegistry.revisionIn(batch.revisions(), name)
+                == MetricRegistry.revisionIn(latest.revisions(), name);
     }
 
     /** Computes the metrics that are ratios of sums over all runs. */
@@ -168,13 +178,14 @@ final class TrendSeries {
             derived.put(TrendRules.ERROR_SHARE, errors / (errors + others));
             // older runs did not store all of these fractions
             derived.putAll(shares);
-            if (batches.stream().anyMatch(batch -> batch.revision() != revision || !predatesWindow(batch))) {
+            if (batches.stream().anyMatch(batch -> batch.revision() != latest.revision() || !predatesWindow(batch))) {
                 // the counts cover the whole run
                 derived.keySet().removeIf(WindowMetrics::dependsOnWindow);
             }
-            if (batches.stream().anyMatch(batch -> batch.revision() != revision)) {
-                shares.keySet().stream().filter(WindowMetrics::dependsOnWindow).forEach(redefined::add);
-            }
+            shares.keySet().stream()
+                    .filter(WindowMetrics::dependsOnWindow)
+                    .filter(name -> !batches.stream().allMatch(batch -> hasLatestDefinition(batch, name)))
+                    .forEach(redefined::add);
         }
         return derived;
     }

@@ -19,6 +19,10 @@ class TrendQueriesTest {
 
     private static final String FIRST_RUN = " run LIKE '%/0'";
 
+    /** Makes the first run look like one of a release that stored only the sum of the revisions. */
+    private static final String WITHOUT_REVISIONS =
+            "UPDATE stored.figure SET run = replace(run, '/0', '/1') WHERE name LIKE 'revision.%'";
+
     @TempDir
     private Path folder;
 
@@ -61,6 +65,7 @@ class TrendQueriesTest {
         HistoryStore.open(file()).close();
         try (Database database = Database.open(file())) {
             database.execute("UPDATE stored.run SET finished_at = TIMESTAMP '2020-01-01' WHERE" + FIRST_RUN);
+            database.execute(WITHOUT_REVISIONS);
             database.execute("UPDATE stored.figure SET value = 6 WHERE name = 'metricsRevision' AND" + FIRST_RUN);
             database.execute(
                     "UPDATE stored.figure SET value = 0.5 WHERE name IN ('availability', 'failedShare') AND NOT"
@@ -75,6 +80,7 @@ class TrendQueriesTest {
     @Test
     void anOldPeriodIsComparedWithTheValuesOfWholeRuns() {
         recordTwoPeriods(
+                WITHOUT_REVISIONS,
                 "UPDATE stored.figure SET value = 6 WHERE name = 'metricsRevision' AND" + FIRST_RUN,
                 "DELETE FROM stored.figure WHERE name LIKE 'wholeRun.%' AND" + FIRST_RUN,
                 "UPDATE stored.figure SET value = 0.5 WHERE name = 'succeededShare' AND NOT" + FIRST_RUN,
@@ -99,6 +105,40 @@ class TrendQueriesTest {
 
         assertThat(trend.alerts()).extracting(TrendAlert::rule).containsExactly(TrendAlert.Rule.MISSING);
         assertThat(trend.points().get(1).lowerBounds()).containsOnlyKeys("latencyP99Millis");
+    }
+
+    @Test
+    void aRunOfAFormerReleaseLosesOnlyTheMetricsThatWereRedefinedSince() {
+        recordTwoPeriods(
+                WITHOUT_REVISIONS,
+                // the sum of Raft in release 97b98fb04
+                "UPDATE stored.figure SET value = 83 WHERE name = 'metricsRevision' AND" + FIRST_RUN,
+                "UPDATE stored.figure SET value = 900 WHERE name IN ('latencyP50Millis', 'downtimeSeconds') AND NOT"
+                        + FIRST_RUN);
+        Trend trend = trends("latency.p50", "throughput", "electionSecondsP50", "downtimeSeconds")
+                .get(0);
+
+        assertThat(trend.alerts())
+                .extracting(alert -> alert.rule() + " " + alert.measure())
+                .containsExactly("WORSE latencyP50Millis");
+        assertThat(trend.warnings()).singleElement().asString().contains("downtimeSeconds");
+        assertThat(trend.points().get(0).means().keySet()).anyMatch(name -> name.startsWith("phase"));
+    }
+
+    @Tag("ci")
+    @Test
+    void recordedRevisionsSeparateOnlyTheirOwnMetric() {
+        recordTwoPeriods(
+                "INSERT INTO stored.figure SELECT replace(run, '/0', '/1'), name, value FROM figures WHERE name LIKE 'revision.%'",
+                "UPDATE stored.figure SET value = value + 1 WHERE name IN ('metricsRevision', 'revision.latencyP50Millis') AND NOT"
+                        + FIRST_RUN);
+
+        assertThat(trends("latency.p50", "latency.p99", "downtimeSeconds")
+                        .get(0)
+                        .warnings())
+                .singleElement()
+                .asString()
+                .contains("latencyP50Millis");
     }
 
     private void recordTwoPeriods(String... edits) {

@@ -226,6 +226,21 @@ public final class MetricRegistry {
         return revisions;
     }
 
+    /** Returns the nonzero revisions that apply to every run of a protocol. One phase stands for all. */
+    @Internal
+    public static Map<String, Integer> revisionsOf(Protocol<?> protocol) {
+        return COMMON.with(protocol.metrics())
+                .with(CommonMetrics.ofPhase("any"))
+                .revisions();
+    }
+
+    /** Looks up a metric in a result of {@link #revisionsOf}. */
+    @Internal
+    public static int revisionIn(Map<String, Integer> revisions, String name) {
+        return revisions.getOrDefault(
+                name, revisions.getOrDefault(name.replaceFirst("^phase.+(MeanMillis|Share)$", "phaseAny$1"), 0));
+    }
+
     /** Returns the metrics that are not common to all protocols. */
     public List<Metric> specific() {
         return all().subList(COMMON.byName.size(), byName.size());
