@@ -4,6 +4,7 @@ import static dev.lockstep.released.ReleasedFilesTest.execute;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.explore.HuntFile;
+import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.shrink.LastingReplay;
 import dev.lockstep.store.RunFile;
@@ -107,6 +108,15 @@ class SixthReleaseFilesTest {
         assertMeasuredNow("merged");
         assertThat(directory.resolve("merged")).isDirectoryNotContaining("glob:**/.repeated*");
         assertThat(directory.resolve("shard-1/runs.jsonl")).hasSameBinaryContentAs(FILES.resolve("shard-1/runs.jsonl"));
+    }
+
+    @Test
+    void shardsWhoseRunsDifferByRevisionNameBothAndTheRemedy() {
+        sweep("new-2", "--shard=2/2");
+
+        assertThat(execute("merge", path("new-2"), path("shard-1"), "--out", path("merged")))
+                .startsWith("2")
+                .contains("revision 6 in", "revision " + RuntimeRevision.LATEST + " in", "'runtimeRevision: 6'");
     }
 
     @Test
