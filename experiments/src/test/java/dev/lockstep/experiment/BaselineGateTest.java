@@ -118,8 +118,37 @@ class BaselineGateTest {
         Files.writeString(file(), text.replaceAll("\"latencyP50Millis\":[^,]*,", ""));
         assertThat(compare(ECHO).assertPassed().toString())
                 .contains("not in the baseline, so not compared: latencyP50Millis");
-        assertFails(compare(ECHO.vary(DELAY, "1001us")), "INCOMPLETE", "latencyP50Millis");
+        Experiment both = ECHO.measure(Metrics.LATENCY_P50, Metrics.LATENCY_P99);
+        assertThat(compare(both.vary(DELAY, "1001us")).assertPassed().toString())
+                .contains("not compared: latencyP50Millis");
+        assertFails(compare(both.vary(DELAY, "2ms")), "REGRESSION", "WORSE in 1 of 1");
         assertRejected(ECHO.measure(Metrics.LATENCY_P50), "no value of latencyP50Millis");
+    }
+
+    @Test
+    void aRedefinedMetricFailsNothingUnlessNoOtherIsGated() throws IOException {
+        save(ECHO);
+        Files.writeString(
+                file(), Files.readString(file()).replaceFirst("(\"revisions\":[^}]*\"latencyP50Millis\":)", "$19"));
+
+        assertThat(compare(ECHO.vary(DELAY, "1001us")).assertPassed().toString())
+                .containsPattern("redefined .*latencyP50Millis");
+        assertFails(compare(ECHO.vary(DELAY, "2ms")), "REGRESSION", "WORSE in 1 of 1");
+        assertFails(compare(ECHO.measure(Metrics.LATENCY_P50)), "NOT COMPARED", "no gated metric is left");
+    }
+
+    @Test
+    void cellsAndArmsRunInTheRevisionOfTheBaseline() throws IOException {
+        for (Experiment experiment :
+                List.of(ECHO.vary("nodes", 3, 5), ECHO.compareWith("far", scenario("echo", "2ms")))) {
+            save(experiment.vary("runtimeRevision", 6));
+            Files.writeString(
+                    file(), Files.readString(file()).replaceAll("\"runtimeRevision\":\\d+", "\"runtimeRevision\":6"));
+
+            assertThat(compare(experiment).assertPassed().toString())
+                    .contains("2 of 2 cases have unchanged")
+                    .containsPattern("compared in the baseline's .*revision 6");
+        }
     }
 
     @Test

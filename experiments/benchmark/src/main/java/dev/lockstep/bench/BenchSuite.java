@@ -8,6 +8,7 @@ import dev.lockstep.data.RelativeFiles;
 import dev.lockstep.data.SourceLines;
 import dev.lockstep.data.Suggestions;
 import dev.lockstep.data.TextFiles;
+import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.sweep.Arms;
 import java.io.IOException;
@@ -141,9 +142,14 @@ public record BenchSuite(List<BenchCase> cases) {
      * @throws InvalidInputException for the first invalid case
      */
     public Arms arms() {
+        return arms(RuntimeRevision.LATEST);
+    }
+
+    /** Like {@link #arms()}, as in the release whose latest runtime revision is given. */
+    Arms arms(int release) {
         Arms arms = new Arms();
         for (BenchCase one : cases) {
-            Scenario scenario = one.bind();
+            Scenario scenario = one.bind(release);
             if (one.isAlone()) {
                 arms.addAlone(one.name(), scenario);
             } else if (one.runsInRealTime()) {

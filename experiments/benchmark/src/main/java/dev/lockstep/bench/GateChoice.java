@@ -7,7 +7,7 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Metric;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.function.BiPredicate;
 
 /**
  * The metrics that a user wants a baseline to gate on. Changes of the others are only listed.
@@ -38,7 +38,7 @@ public record GateChoice(List<String> names, boolean isAll) {
         return new GateChoice(selected.stream().map(Metric::name).toList(), false);
     }
 
-    private static boolean isCompared(Metric metric) {
+    static boolean isCompared(Metric metric) {
         return metric.direction() != Metric.Direction.NEITHER && !WindowMetrics.isOfWholeRun(metric.name());
     }
 
@@ -71,21 +71,30 @@ public record GateChoice(List<String> names, boolean isAll) {
      * @throws InvalidInputException if a selected metric or a case could never fail
      */
     public Baseline forSaving(String source, Baseline baseline) {
-        withoutValues(baseline).ifPresent(missing -> {
-            throw new InvalidInputException(source + " must name metrics with values, but the runs have " + missing);
-        });
+        unmeasured(baseline, GateChoice::isComparedIn)
+                .or(() -> withoutValues(baseline))
+                .ifPresent(missing -> {
+                    throw new InvalidInputException(
+                            source + " must name metrics with values, but the runs have " + missing);
+                });
         return applyTo(baseline);
     }
 
-    /** Describes a selected metric or a case that could never fail. A metric may belong to only one of several protocols. */
+    /** Describes why a comparison could never fail a case. It lists a metric that the baseline lacks, if another is left. */
     public Optional<String> withoutValues(Baseline baseline) {
-        Stream<String> unmeasured = names.stream()
-                .filter(metric -> baseline.cases().stream().noneMatch(one -> isComparedIn(one, metric)))
-                .map(metric -> "no value of " + metric);
-        Stream<String> uncovered = baseline.cases().stream()
+        return baseline.cases().stream()
                 .filter(one -> !names.isEmpty() && names.stream().noneMatch(metric -> isComparedIn(one, metric)))
-                .map(one -> "none of them for " + one.name());
-        return Stream.concat(unmeasured, uncovered).findFirst();
+                .findFirst()
+                .map(one -> unmeasured(baseline, GateChoice::isComparedIn).orElse("none of them for " + one.name()))
+                .or(() -> unmeasured(baseline, MetricChanges::compares));
+    }
+
+    /** Describes a selected metric that no case has. A metric may belong to only one of several protocols. */
+    private Optional<String> unmeasured(Baseline baseline, BiPredicate<BaselineCase, String> has) {
+        return names.stream()
+                .filter(metric -> baseline.cases().stream().noneMatch(one -> has.test(one, metric)))
+                .map(metric -> "no value of " + metric)
+                .findFirst();
     }
 
     private static boolean isComparedIn(BaselineCase one, String metric) {

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param gated the comparison in those, which decides
  * @param listed the comparison in the other metrics
  * @param unchanged the means of the named or headline metrics that are the same as in the baseline
+ * @param isGateEmpty whether no gated metric could be compared
  */
 @Internal
 public record GatedCase(
@@ -20,10 +21,11 @@ public record GatedCase(
         CaseComparison gated,
         CaseComparison listed,
         Map<String, Number> unchanged,
-        MetricRegistry metrics) {
+        MetricRegistry metrics,
+        boolean isGateEmpty) {
 
     /** Returns a case of which only the deciding comparison is known. */
     public static GatedCase of(CaseComparison gated) {
-        return new GatedCase(null, gated, gated.only(metric -> false), Map.of(), MetricRegistry.common());
+        return new GatedCase(null, gated, gated.only(metric -> false), Map.of(), MetricRegistry.common(), false);
     }
 }

@@ -67,9 +67,14 @@ final class ChangeTable {
                         one.changes().stream().map(change -> row(one, change, labels)),
                         one.notes().stream()
                                 .filter(note ->
-                                        note.losesValues() || note.kind() == Kind.PARTIAL || note.kind() == Kind.NEW)
+                                        note.losesValues() || note.kind() == Kind.PARTIAL || hasAppeared(one, note))
                                 .map(note -> row(one, note, labels)))
                 .toList();
+    }
+
+    /** A new metric of unchanged runs says nothing about the system. */
+    private static boolean hasAppeared(CaseComparison one, MetricNote note) {
+        return note.kind() == Kind.NEW && note.now() > 0 && one.same() < one.seeds();
     }
 
     /** The size and the direction of a change are unknown if a side is a lower bound. */

@@ -158,12 +158,19 @@ class BaselineCommandTest {
     }
 
     @Test
-    void differentRuntimeRevisionsAreNamed() throws IOException {
+    void aBaselineIsComparedInItsRevisionUnlessTheSuiteSetsAnother() throws IOException {
         Path file = folder.resolve("baseline.json");
         execute("baseline", "save", file.toString(), "--suite", suite, "--seeds", "1");
         Files.writeString(file, Files.readString(file).replaceAll("\"runtimeRevision\":\\d+", "\"runtimeRevision\":4"));
 
         assertThat(execute("baseline", "compare", file.toString()).out)
+                .containsPattern("compared in the baseline's .*revision 4");
+        assertThat(execute("baseline", "compare", file.toString(), "--suite", suite).out)
+                .containsPattern("compared in the baseline's .*revision 4");
+
+        Files.writeString(
+                Path.of(suite), SUITE.replace("nodes: 3", "nodes: 3, runtimeRevision: " + RuntimeRevision.LATEST));
+        assertThat(execute("baseline", "compare", file.toString(), "--suite", suite).out)
                 .containsPattern("runtime .*4 in the baseline, .*" + RuntimeRevision.LATEST + " now");
     }
 
