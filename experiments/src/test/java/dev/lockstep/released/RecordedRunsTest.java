@@ -14,7 +14,12 @@ import org.junit.jupiter.params.provider.CsvFileSource;
 class RecordedRunsTest {
     @ParameterizedTest
     @CsvFileSource(
-            resources = {"/released/runs-df2b22c.txt", "/released/runs-72a7814.txt", "/released/runs-97b98fb04.txt"},
+            resources = {
+                "/released/runs-df2b22c.txt",
+                "/released/runs-72a7814.txt",
+                "/released/runs-97b98fb04.txt",
+                "/released/runs-f70e39b19.txt"
+            },
             delimiter = ' ',
             quoteCharacter = '`')
     void aScenarioWithARevisionGivesTheRunOfItsRelease(long seed, String fingerprint, int exitCode, String scenario) {

@@ -15,6 +15,7 @@ import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.released.Program.Outcome;
 import dev.lockstep.sampling.SampleSize;
+import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.shrink.LastingReplay;
 import dev.lockstep.stored.Project;
 import dev.lockstep.sweep.StoredRun;
@@ -36,6 +37,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -87,7 +89,11 @@ class ReleaseOracleTest {
 
     /** The property {@code release} selects one of them. */
     static Stream<Arguments> releases() {
-        return Stream.of(Arguments.of("df2b22c", 1, 4), Arguments.of("72a7814", 5, 5), Arguments.of("97b98fb04", 6, 6))
+        return Stream.of(
+                        Arguments.of("df2b22c", 1, 4),
+                        Arguments.of("72a7814", 5, 5),
+                        Arguments.of("97b98fb04", 6, 6),
+                        Arguments.of("f70e39b19", 7, 7))
                 .filter(one -> String.valueOf(one.get()[0]).startsWith(System.getProperty("release", "")));
     }
 
@@ -107,7 +113,8 @@ class ReleaseOracleTest {
     /** The tests share the working directory of the JVMs, and none may resume or replay the files of another. */
     @AfterEach
     void deleteResults() throws IOException {
-        try (DirectoryStream<Path> results = Files.newDirectoryStream(directory, "{capsule,sweep,hunt,lockstep}-*")) {
+        try (DirectoryStream<Path> results =
+                Files.newDirectoryStream(directory, "{capsule,sweep,hunt,lockstep,baseline,history}-*")) {
             for (Path result : results) {
                 MoreFiles.deleteRecursively(result, RecursiveDeleteOption.ALLOW_INSECURE);
             }
@@ -168,6 +175,103 @@ class ReleaseOracleTest {
                 }
             });
         });
+    }
+
+    @Test
+    void aRunThatPassedOnASlowOrLossyNetworkStillPasses() throws Exception {
+        assumeMeasurementWindow();
+        forScenarios(SlowNetworks::generate, 200, (scenario, seed) -> {
+            String command = "run " + save(seed, scenario.put(REVISION, latestRevision)) + " --json --seed " + seed;
+            Outcome before = release.execute(command);
+            if (!hasPassed(before)) {
+                return Optional.empty();
+            }
+            return Optional.of(() -> {
+                Outcome now = current.execute(command);
+                assertSameRun(before, now);
+                if (!hasPassed(now)) {
+                    System.out.println("lost pass of " + commit + ": seed " + seed + " " + scenario + "\n  "
+                            + now.json().path("undecided"));
+                    assertThat(SlowNetworks.mayBeUndecided(scenario, now.json()))
+                            .as("may be undecided")
+                            .isTrue();
+                }
+            });
+        });
+    }
+
+    @Test
+    void aBaselineOnSuchANetworkPassesUntilTheNetworkGetsSlower() throws Exception {
+        assumeMeasurementWindow();
+        forScenarios(SlowNetworks::generate, 60, (scenario, seed) -> {
+            String file = "baseline-" + seed + ".json";
+            if (release.execute("baseline save " + file + " --seeds " + seed + " --suite " + saveSuite(seed, scenario))
+                            .exitCode()
+                    != 0) {
+                return Optional.empty();
+            }
+            return Optional.of(() -> {
+                Outcome same = current.execute("baseline compare " + file);
+                assertThat(same.out() + same.err())
+                        .contains("1 of 1 cases have unchanged fingerprints; no case is worse");
+                assertThat(same.exitCode()).as(same.out()).isZero();
+
+                JsonNode slower = ScenarioTree.of(scenario)
+                        .with(List.of("network.topology.mesh.delay=3s"))
+                        .toJson();
+                Outcome worse =
+                        current.execute("baseline compare " + file + " --json --suite " + saveSuite(seed, slower));
+                assertThat(worse.exitCode()).as(worse.err()).isOne();
+                assertThat(worse.json().path("regression").asBoolean()).isTrue();
+            });
+        });
+    }
+
+    @Test
+    void aTrendOnSuchANetworkContinues() throws Exception {
+        assumeMeasurementWindow();
+        String history = " --json --history history-" + commit + ".duckdb";
+        forScenarios(SlowNetworks::generate, 30, (scenario, seed) -> {
+            String command = "run " + save(seed, scenario) + " --seed " + seed + history;
+            assertThat(release.execute(command).hasVerdict()).as(command).isTrue();
+            return Optional.of(() -> {
+                current.execute(command);
+                save(seed, scenario.put(REVISION, latestRevision));
+                current.execute(command);
+            });
+        });
+
+        JsonNode trends = current.execute("history trends" + history).json().path("trends");
+        assertThat(trends).hasSize(SampleSize.scaled(30)).allSatisfy(trend -> {
+            int runs = 0;
+            for (JsonNode point : trend.path("points")) {
+                runs += point.path("runs").asInt();
+                for (String metric : List.of("operationsPerSecond", "latencyP50Millis", "availability")) {
+                    assertThat(point.path("means").has(metric)
+                                    && !point.path("partial").has(metric))
+                            .as("every run has %s", metric)
+                            .isTrue();
+                }
+            }
+            assertThat(runs).isEqualTo(3);
+        });
+    }
+
+    private void assumeMeasurementWindow() {
+        assumeTrue(latestRevision >= 6, "earlier releases measured whole runs");
+    }
+
+    private static boolean hasPassed(Outcome run) {
+        return run.exitCode() == 0 && run.json().path("undecided").isEmpty();
+    }
+
+    private static String saveSuite(long seed, JsonNode scenario) throws IOException {
+        return save(
+                seed,
+                LockstepMapper.yaml()
+                        .readTree(
+                                "cases: [{name: slow, category: network, target: [], acceptable: [], critical: [], scenario: "
+                                        + scenario + "}]"));
     }
 
     @Test
@@ -271,8 +375,13 @@ class ReleaseOracleTest {
         void run() throws IOException;
     }
 
-    /** The release runs ahead, while a second thread checks this code. */
     private void forScenarios(int fullSample, Comparison comparison) throws Exception {
+        forScenarios(SparseScenarios::generate, fullSample, comparison);
+    }
+
+    /** The release runs ahead, while a second thread checks this code. */
+    private void forScenarios(LongFunction<ObjectNode> generator, int fullSample, Comparison comparison)
+            throws Exception {
         int wanted = SampleSize.scaled(fullSample);
         Map<Long, Future<Boolean>> agreements = new TreeMap<>();
         ExecutorService checker = Executors.newSingleThreadExecutor();
@@ -281,7 +390,7 @@ class ReleaseOracleTest {
                 assertThat(seed - SampleSize.firstSeed())
                         .as("scenarios generated for %d comparisons", agreements.size())
                         .isLessThan(10L * wanted);
-                ObjectNode scenario = SparseScenarios.generate(seed);
+                ObjectNode scenario = generator.apply(seed);
                 Optional<Check> check = runRelease(comparison, scenario, seed);
                 if (check.isPresent()) {
                     String label = commit + " seed " + seed + " " + scenario;
