@@ -104,7 +104,7 @@ final class RunSentences {
                 .filter(NoteText::isWriteOutage)
                 .findFirst()
                 .map(note -> "writes were down for "
-                        + (note.kind() == RunNote.Kind.WRITES_STILL_DOWN ? ReportNumbers.ABOVE : "")
+                        + (note.kind() == RunNote.Kind.WRITES_STILL_DOWN ? ReportNumbers.ABOVE : "up to ")
                         + ReportNumbers.thousandths(note.value()) + " s");
         if (outages.longValue() == 0) {
             return Optional.of(

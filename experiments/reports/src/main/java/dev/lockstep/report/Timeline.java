@@ -46,7 +46,7 @@ final class Timeline {
         this(
                 ThroughputBars.of(result),
                 result.decisions(),
-                FaultRows.ofImpacts(result.faultImpacts()),
+                result.operations().invoked() == 0 ? List.of() : FaultRows.ofImpacts(result.faultImpacts()),
                 result.caveats().stream().anyMatch(NoteText::isWriteOutage));
     }
 

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.metric.MetricValues;
 import dev.lockstep.protocol.LowerBound;
+import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +43,20 @@ class SlowNetworkTest {
                 .containsEntry("downtimeSeconds", 0.0)
                 .containsEntry("failedShare", 0.0);
         assertThat(LowerBound.highest(values.get("latencyP99Millis"))).isBetween(1_200.0, 2_400.0);
+    }
+
+    @Test
+    void theOutageOfALoadPeakIsNotTheImpactOfAHealedFault() {
+        RunResult result = Runner.run(Scenario.fromYaml("""
+                protocol: raft
+                nodes: 3
+                network: {bandwidth: 2Mbps}
+                workload: {openLoop: {rate: {spike: {base: 5, peak: 100, at: 8s, lasts: 2s}}, operations: {readShare: 0, valueSize: 5kB}}}
+                faults: [pause: {node: follower, at: 4s, lasts: 100ms}]
+                duration: 20s
+                """), 1);
+        assertThat(result.measures().get("downtimeSeconds").doubleValue()).isGreaterThan(2);
+        assertThat(result.faultImpacts().get(0).outageSeconds()).isLessThan(0.2);
     }
 
     @Test

@@ -13,6 +13,9 @@ import dev.lockstep.measure.SuccessTimeline;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.scenario.FaultImpact;
+import dev.lockstep.scenario.faults.FaultEnds;
+import dev.lockstep.workload.Peak;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableSet;
@@ -25,6 +28,8 @@ final class FaultImpactAnalysis {
 
     private final Availability availability;
     private final FaultPlan plan;
+    private final FaultEnds ends;
+    private final NavigableSet<Long> peaksNanos = new TreeSet<>();
     private final boolean isLastFaultUndecided;
     private final List<Interruption> interruptions;
     private final SuccessTimeline successes;
@@ -40,11 +45,14 @@ final class FaultImpactAnalysis {
             Availability availability,
             SuccessTimeline successes,
             FaultPlan plan,
+            List<Peak> peaks,
             long startNanos,
             long stopNanos,
             long endNanos) {
         this.availability = availability;
         this.plan = plan;
+        this.ends = new FaultEnds(plan);
+        peaks.forEach(peak -> peaksNanos.add(peak.fromNanos()));
         this.isLastFaultUndecided = availability.isLastFaultUndecided(endNanos);
         this.interruptions = availability.interruptions(endNanos);
         this.successes = successes;
@@ -63,7 +71,10 @@ final class FaultImpactAnalysis {
                 .orElse(0);
         return plan.faults().stream()
                 .map(fault -> impact(
-                        fault, cluster, parts.get(begin(fault)), isLastFaultUndecided && begin(fault) == lastBegin))
+                        fault,
+                        cluster,
+                        beforeNextPeak(fault, parts.get(begin(fault))),
+                        isLastFaultUndecided && begin(fault) == lastBegin))
                 .toList();
     }
 
@@ -97,6 +108,15 @@ final class FaultImpactAnalysis {
             }
         }
         return parts;
+    }
+
+    /** A load peak that begins after a fault has ended is a disturbance of its own. */
+    private List<Interruption> beforeNextPeak(Fault fault, List<Interruption> parts) {
+        Duration end = ends.of(fault);
+        Long peakNanos = end == null ? null : peaksNanos.ceiling(end.toNanos());
+        return parts.stream()
+                .filter(part -> peakNanos == null || part.fromNanos() < peakNanos)
+                .toList();
     }
 
     private FaultImpact impact(Fault fault, Cluster cluster, List<Interruption> parts, boolean isUndecided) {
