@@ -4,9 +4,9 @@ import com.google.common.base.Throwables;
 import dev.lockstep.check.FailedCode;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.Suggestions;
-import dev.lockstep.hosting.UnsupportedGuestException;
 import dev.lockstep.library.OutdatedLibraryException;
 import dev.lockstep.node.Internal;
+import dev.lockstep.node.RunRejectedException;
 import dev.lockstep.report.SweepLines;
 import dev.lockstep.sweep.InvalidSweepException;
 import java.nio.file.Path;
@@ -41,7 +41,7 @@ public final class Failures implements IExecutionExceptionHandler, IParameterExc
             // the log of a server that did not start keeps its lines
             terminal.err()
                     .println("lockstep: "
-                            + (e.getCause() instanceof UnsupportedGuestException ? message : describe(message)));
+                            + (e.getCause() instanceof RunRejectedException ? message : describe(message)));
             return ExitCode.BAD_INPUT;
         }
         if (e instanceof InvalidSweepException sweep) {

@@ -5,6 +5,7 @@ import dev.lockstep.control.Controller;
 import dev.lockstep.data.ClassFiles;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.network.LinkModel;
 import dev.lockstep.node.Internal;
 import dev.lockstep.probe.Probed;
 import dev.lockstep.probe.Probes;
@@ -148,7 +149,7 @@ public final class PluginClassLoader extends URLClassLoader implements Probed {
     /**
      * Validates the loaded protocols before the command starts.
      *
-     * @throws InvalidInputException if the paths provide no protocol, experiment, controller or invariant
+     * @throws InvalidInputException if the paths provide no protocol, experiment, controller, link model or invariant
      * @throws LinkageError if a protocol was built for an incompatible version of Java or Lockstep
      */
     void requireProtocol() {
@@ -156,7 +157,8 @@ public final class PluginClassLoader extends URLClassLoader implements Probed {
             throw invalid(
                     String.join(" " + AddedProtocols.OPTION + " ", typed),
                     "must contain a protocol: a file META-INF/services/" + Protocol.class.getName()
-                            + " that names its class; or a class that implements " + Controller.class.getName() + " or "
+                            + " that names its class; or a class that implements " + Controller.class.getName() + ", "
+                            + LinkModel.class.getName() + " or "
                             + Invariant.class.getName());
         }
         for (Protocol<?> protocol : Protocols.all()) {
@@ -260,9 +262,11 @@ public final class PluginClassLoader extends URLClassLoader implements Probed {
         }
     }
 
-    /** Scenarios name controllers and invariants by class, so they need no service file. */
+    /** Scenarios name controllers, link models and invariants by class, so they need no service file. */
     private boolean providesNamedClass() {
-        return files().stream().anyMatch(location -> ClassFiles.anyRefersTo(Controller.class, location))
+        return files().stream()
+                        .anyMatch(location -> ClassFiles.anyRefersTo(Controller.class, location)
+                                || ClassFiles.anyRefersTo(LinkModel.class, location))
                 || files().stream()
                         .flatMap(main -> Stream.concat(Stream.of(main), ClassFiles.testClassesNextTo(main).stream()))
                         .anyMatch(location -> ClassFiles.anyRefersTo(Invariant.class, location));

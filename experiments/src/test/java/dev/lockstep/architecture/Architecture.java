@@ -79,7 +79,7 @@ final class Architecture {
         arrow("replication", "hosting", "protocol", "check", "host", "node", "random");
         // network-models never sees a protocol, nor what carries out its decisions
         arrow("data", "library", "node", "random");
-        arrow("network", "byzantine", "data", "protocol", "host", "node", "random");
+        arrow("network", "byzantine", "check", "data", "protocol", "host", "node", "random");
         arrow("fault", "byzantine", "network", "data", "protocol", "host", "node", "random");
         // protocols never see network-models, nor what runs them
         arrow("statemachine", "protocol", "node", "random");

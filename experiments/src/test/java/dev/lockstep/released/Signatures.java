@@ -104,7 +104,7 @@ final class Signatures {
         boolean isInternal = isWithinInternal || isInternal(type);
         String name = type.getTypeName();
         add(heading(type), isInternal);
-        Stream.concat(Stream.ofNullable(type.getGenericSuperclass()), Arrays.stream(type.getGenericInterfaces()))
+        Stream.concat(Stream.ofNullable(supportedSuperclass(type)), Arrays.stream(type.getGenericInterfaces()))
                 .filter(above -> above != Object.class && above != Record.class)
                 .forEach(above -> add(name + " is " + above.getTypeName(), isInternal || isInternalInterface(above)));
         for (Constructor<?> constructor : type.getDeclaredConstructors()) {
@@ -114,6 +114,13 @@ final class Signatures {
         for (Class<?> inner : type.getDeclaredClasses()) {
             add(inner, isInternal);
         }
+    }
+
+    /** An internal exception may be inserted between a released one and its superclass. */
+    private static Type supportedSuperclass(Class<?> type) {
+        return Throwable.class.isAssignableFrom(type) && isInternal(type.getSuperclass())
+                ? supportedSuperclass(type.getSuperclass())
+                : type.getGenericSuperclass();
     }
 
     /** Implementing an internal interface is no guarantee to users. Its methods must be marked separately. */

@@ -8,6 +8,7 @@ import dev.lockstep.control.Controls;
 import dev.lockstep.control.Window;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.TextFiles;
+import dev.lockstep.network.LinkModel;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Scenario;
@@ -56,6 +57,9 @@ public final class EveryFieldScenarios {
         @Override
         public void control(Window window, Controls controls) {}
     }
+
+    /** A link model with settings. */
+    public record IdleLinks(int limit) implements LinkModel {}
 
     /** A custom invariant with settings. */
     public record IdleInvariant(int limit) implements Invariant {

@@ -71,6 +71,7 @@ link-faults:
   network:
     topology: {mesh: {delay: {uniform: {min: 1ms, max: 2ms}}, clientDelay: {pareto: {scale: 1ms, shape: 3}}}}
     burstLoss: {}
+    model: {type: dev.lockstep.stored.EveryFieldScenarios$IdleLinks, settings: {limit: 3}}
     congestionControl: CUBIC
     jitter: {extraDelay: {weibull: {scale: 1ms, shape: 2}}}
     bandwidth: {}

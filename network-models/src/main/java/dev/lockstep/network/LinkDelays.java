@@ -6,11 +6,11 @@ import java.util.List;
 /** The propagation delays between nodes. */
 interface LinkDelays {
 
-    /** Returns the distribution of the one-way delay, in nanoseconds. */
+    /** Returns the distribution of the topology's one-way delay, in nanoseconds. */
     Distribution between(int from, int to);
 
-    /** Returns the mean one-way delay. */
-    double meanNanos(int from, int to);
+    /** Returns the mean one-way delay, plus what a {@link LinkModel} adds at this time. */
+    double meanNanos(int from, int to, long atNanos);
 
     /** Returns the largest mean one-way delay of any link. */
     double longestMeanNanos();

@@ -7,6 +7,6 @@ package dev.lockstep.network;
 @FunctionalInterface
 interface LinkStage {
 
-    /** Applies this stage to a message that no earlier stage has dropped. Must not allocate. */
+    /** Applies this stage to a message that no earlier stage has dropped. A built-in stage must not allocate. */
     void pass(Flight flight);
 }

@@ -32,8 +32,8 @@ final class LocalClientDelays implements LinkDelays {
     }
 
     @Override
-    public double meanNanos(int from, int to) {
-        return isLocal(from, to) ? localMeanNanos : remote.meanNanos(from, to);
+    public double meanNanos(int from, int to, long atNanos) {
+        return isLocal(from, to) ? localMeanNanos : remote.meanNanos(from, to, atNanos);
     }
 
     @Override

@@ -107,7 +107,8 @@ final class LossyLinkMeter {
             from = flight.from();
             to = flight.to();
             startNanos = flight.sentNanos();
-            lengthNanos = (long) Math.max(NANOS_PER_SECOND, MIN_ROUND_TRIPS * 2 * delays.meanNanos(from, to));
+            lengthNanos =
+                    (long) Math.max(NANOS_PER_SECOND, MIN_ROUND_TRIPS * 2 * delays.meanNanos(from, to, startNanos));
             endNanos = startNanos + lengthNanos;
             votes = 0;
             packets = 0;
@@ -125,8 +126,8 @@ final class LossyLinkMeter {
             if (packets < MIN_ROUND_TRIPS) {
                 return 0;
             }
-            double delayNanos = Math.max(delays.meanNanos(from, to), (double) shortestDelayNanos);
-            double roundTripSeconds = (delayNanos + delays.meanNanos(to, from)) / NANOS_PER_SECOND;
+            double delayNanos = Math.max(delays.meanNanos(from, to, startNanos), (double) shortestDelayNanos);
+            double roundTripSeconds = (delayNanos + delays.meanNanos(to, from, startNanos)) / NANOS_PER_SECOND;
             double rate = packets
                     * PACKET_BYTES
                     * NANOS_PER_SECOND

@@ -30,7 +30,7 @@ final class MeshDelays implements LinkDelays {
     }
 
     @Override
-    public double meanNanos(int from, int to) {
+    public double meanNanos(int from, int to, long atNanos) {
         return Math.max(from, to) < firstClient ? meanNanos : clientMeanNanos;
     }
 

@@ -21,13 +21,13 @@ final class RetransmissionTiming {
     }
 
     /** Returns the retransmission timeout after the given number of consecutive timeouts. */
-    long timeoutNanos(int from, int to, int timeouts) {
-        return timeoutNanos(delays.meanNanos(from, to) + delays.meanNanos(to, from), timeouts);
+    long timeoutNanos(int from, int to, long atNanos, int timeouts) {
+        return timeoutNanos(delays.meanNanos(from, to, atNanos) + delays.meanNanos(to, from, atNanos), timeouts);
     }
 
     /** Returns the time that an acknowledgement takes to travel back to the sender. */
-    long ackDelayNanos(int from, int to) {
-        return DelaySampler.nanos(delays.meanNanos(to, from));
+    long ackDelayNanos(int from, int to, long atNanos) {
+        return DelaySampler.nanos(delays.meanNanos(to, from, atNanos));
     }
 
     /**

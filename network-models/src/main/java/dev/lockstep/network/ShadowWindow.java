@@ -118,9 +118,9 @@ final class ShadowWindow {
 
     private void connect(Flight flight, long nowNanos) {
         to = flight.to();
-        delayNanos = (long) shared.delays.meanNanos(flight.from(), to);
-        ackDelayNanos = shared.timing.ackDelayNanos(flight.from(), to);
-        timeoutNanos = Math.max(1, shared.timing.timeoutNanos(flight.from(), to, 0));
+        delayNanos = (long) shared.delays.meanNanos(flight.from(), to, nowNanos);
+        ackDelayNanos = shared.timing.ackDelayNanos(flight.from(), to, nowNanos);
+        timeoutNanos = Math.max(1, shared.timing.timeoutNanos(flight.from(), to, nowNanos, 0));
         window.reconnect();
         skipped = flight.sizeBytes() / 2 > largestBytes ? 0 : skipped;
         largestBytes = 0;

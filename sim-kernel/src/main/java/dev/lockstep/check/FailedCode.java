@@ -2,9 +2,9 @@ package dev.lockstep.check;
 
 import dev.lockstep.host.Observer;
 import dev.lockstep.hosting.LoggedException;
-import dev.lockstep.hosting.UnsupportedGuestException;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProcessExit;
+import dev.lockstep.node.RunRejectedException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -97,20 +97,20 @@ public final class FailedCode {
         }
     }
 
-    /** Returns the rejection of a hosted library in the failure's cause chain, or null. */
+    /** Returns the rejection of the run's input, such as a hosted library, in the failure's cause chain, or null. */
     @Internal
-    public static @Nullable UnsupportedGuestException unsupportedGuest(Throwable failure) {
-        return causeOfType(failure, UnsupportedGuestException.class);
+    public static @Nullable RunRejectedException rejection(Throwable failure) {
+        return causeOfType(failure, RunRejectedException.class);
     }
 
     /**
-     * Rethrows failures that say nothing about the code under test: an {@link #outOfMemory} error or an
-     * {@link #unsupportedGuest}.
+     * Rethrows failures that say nothing about the code under test: an {@link #outOfMemory} error or a
+     * {@link #rejection}.
      */
     @Internal
     public static void rethrowUnlessViolation(Throwable failure) {
         rethrowOutOfMemory(failure);
-        UnsupportedGuestException rejected = unsupportedGuest(failure);
+        RunRejectedException rejected = rejection(failure);
         if (rejected != null) {
             throw rejected;
         }
@@ -119,7 +119,7 @@ public final class FailedCode {
     /** Returns whether the failure is the node's fault, rather than a limit of the heap or of the simulator. */
     @Internal
     public static boolean isViolation(Throwable failure) {
-        return outOfMemory(failure) == null && unsupportedGuest(failure) == null;
+        return outOfMemory(failure) == null && rejection(failure) == null;
     }
 
     /**

@@ -1,7 +1,7 @@
 package dev.lockstep.realtime;
 
 import dev.lockstep.check.InvariantViolation;
-import dev.lockstep.hosting.UnsupportedGuestException;
+import dev.lockstep.node.RunRejectedException;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -18,14 +18,14 @@ final class Termination {
     record Failure(String component, int node, long timeNanos, Throwable cause) {
 
         /**
-         * Returns the exception to throw: a violation with its position in the run, the rejection of a guest, or
+         * Returns the exception to throw: a violation with its position in the run, the rejection of its input, or
          * otherwise an internal error.
          */
         RuntimeException exception(long seed, boolean asViolation) {
             if (asViolation && cause instanceof InvariantViolation violation) {
                 return violation.at(seed, timeNanos, 0, node);
             }
-            if (cause instanceof UnsupportedGuestException rejected) {
+            if (cause instanceof RunRejectedException rejected) {
                 return rejected;
             }
             return new IllegalStateException(

@@ -1,7 +1,7 @@
 package dev.lockstep.cluster;
 
-import dev.lockstep.hosting.UnsupportedGuestException;
 import dev.lockstep.node.Internal;
+import dev.lockstep.node.RunRejectedException;
 import dev.lockstep.store.ConsoleText;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +49,7 @@ public final class UnclosedClusters implements LauncherSessionListener, TestExec
         }
         try {
             report(name(test), scope, result);
-        } catch (UnsupportedGuestException thrownByAnEarlierStep) {
+        } catch (RunRejectedException thrownByAnEarlierStep) {
             // a run that cannot be simulated has no result
         }
     }

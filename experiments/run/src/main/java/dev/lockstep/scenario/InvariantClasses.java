@@ -1,6 +1,5 @@
 package dev.lockstep.scenario;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.cache.CacheBuilder;
 import dev.lockstep.check.FailedCode;
 import dev.lockstep.check.Invariant;
@@ -11,8 +10,6 @@ import dev.lockstep.data.UserClasses;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Cluster;
 import java.io.File;
-import java.lang.reflect.Constructor;
-import java.lang.reflect.Modifier;
 import java.net.MalformedURLException;
 import java.net.URI;
 import java.net.URL;
@@ -21,15 +18,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The classes of a scenario's {@link Checks#custom}. They are sought on the class path, then in the jars of a server, and
@@ -78,7 +72,9 @@ public final class InvariantClasses {
      * @throws InvalidInputException if its constructor or its settings are unsuitable
      */
     public Invariant create(int index, Cluster group) {
-        return inEntry(index, () -> create(types.get(index), entries.get(index).settings(), group));
+        return inEntry(
+                index,
+                () -> UserClasses.create(types.get(index), entries.get(index).settings(), group, FailedCode::describe));
     }
 
     private static <T> T inEntry(int index, Supplier<T> step) {
@@ -87,42 +83,6 @@ public final class InvariantClasses {
         } catch (IllegalArgumentException e) {
             throw new InvalidInputException("checks.custom[" + index + "]." + e.getMessage(), e);
         }
-    }
-
-    private static Invariant create(Class<? extends Invariant> type, @Nullable ObjectNode settings, Cluster group) {
-        Optional<Constructor<?>> usable = Arrays.stream(type.getDeclaredConstructors())
-                .filter(candidate -> !candidate.isSynthetic() && !Modifier.isAbstract(type.getModifiers()))
-                .filter(candidate ->
-                        Arrays.stream(candidate.getParameterTypes()).allMatch(Class::isRecord))
-                .max(Comparator.<Constructor<?>, Boolean>comparing(one -> takesSettings(one) == (settings != null))
-                        .thenComparing(Constructor::getParameterCount)
-                        .thenComparing(Constructor::toString));
-        if (usable.isEmpty() && type.isRecord()) {
-            return UserClasses.bind(type, settings);
-        }
-        Constructor<?> constructor = usable.orElseThrow(() -> new IllegalArgumentException("type=" + type.getName()
-                + " must be a concrete top-level or static class with a constructor that takes nothing, a Cluster,"
-                + " a record of settings, or both"));
-        if (settings != null && !takesSettings(constructor)) {
-            throw new IllegalArgumentException(
-                    "settings must be omitted, because no constructor of " + type.getName() + " takes a record");
-        }
-        Object[] arguments = Arrays.stream(constructor.getParameterTypes())
-                .map(parameter -> parameter == Cluster.class ? group : UserClasses.bind(parameter, settings))
-                .toArray();
-        try {
-            constructor.setAccessible(true);
-            return type.cast(constructor.newInstance(arguments));
-        } catch (ReflectiveOperationException | ExceptionInInitializerError e) {
-            throw new IllegalArgumentException(
-                    "type=" + type.getName() + " cannot be created: it threw "
-                            + FailedCode.describe(Objects.requireNonNullElse(e.getCause(), e)),
-                    e);
-        }
-    }
-
-    private static boolean takesSettings(Constructor<?> constructor) {
-        return Arrays.stream(constructor.getParameterTypes()).anyMatch(parameter -> parameter != Cluster.class);
     }
 
     private static Class<? extends Invariant> load(String name, Scenario scenario) {

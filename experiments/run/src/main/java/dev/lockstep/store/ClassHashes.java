@@ -5,6 +5,7 @@ import com.google.common.hash.Hashing;
 import dev.lockstep.data.ClassFile;
 import dev.lockstep.data.ClassFiles;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.network.CustomLinkModel;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.scenario.InvariantClasses;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Identifies the code under test by the names and checksums of its class files, so that locations and timestamps do not
  * matter. A whole server has a hash for each jar or directory, and a plug-in for each package that it refers to, directly
- * or not. A user's invariant has one hash, which also covers the classes that it refers to.
+ * or not. A user's invariant or link model has one hash, which also covers the classes that it refers to.
  * Lockstep's own classes are identified by its version.
  */
 @Internal
@@ -67,9 +68,8 @@ public final class ClassHashes {
                 Protocol<?> protocol = Protocols.named(scenario.protocol());
                 hashes.putAll(OF_PLUGIN.get(protocol.getClass()));
                 locations.addAll(ReplicaSettings.classPath(scenario));
-                for (Class<?> invariant : InvariantClasses.of(scenario).types()) {
-                    hashes.put(
-                            invariant.getName(), hash(OF_PLUGIN.get(invariant).toString()));
+                for (Class<?> named : namedClasses(scenario)) {
+                    hashes.put(named.getName(), hash(OF_PLUGIN.get(named).toString()));
                 }
             }
             for (Path location : ClassFiles.withManifestClassPath(List.copyOf(locations))) {
@@ -84,11 +84,16 @@ public final class ClassHashes {
         }
     }
 
+    private static List<Class<?>> namedClasses(Scenario scenario) {
+        return Stream.<Class<?>>concat(
+                        InvariantClasses.of(scenario).types().stream(),
+                        Stream.ofNullable(scenario.network().model()).map(CustomLinkModel::load))
+                .toList();
+    }
+
     /** Describes each name whose hash differs. */
     static List<String> changes(Map<String, String> stored, Map<String, String> now, Scenario scenario) {
-        List<String> invariants = InvariantClasses.of(scenario).types().stream()
-                .map(Class::getName)
-                .toList();
+        List<String> named = namedClasses(scenario).stream().map(Class::getName).toList();
         return Stream.concat(stored.keySet().stream(), now.keySet().stream())
                 .distinct()
                 .sorted()
@@ -98,7 +103,7 @@ public final class ClassHashes {
                                 ? " removed"
                                 : !stored.containsKey(name)
                                         ? " added"
-                                        : invariants.contains(name) ? " or a class that it uses changed" : " changed"))
+                                        : named.contains(name) ? " or a class that it uses changed" : " changed"))
                 .toList();
     }
 

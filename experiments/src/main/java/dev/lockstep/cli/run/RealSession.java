@@ -5,11 +5,11 @@ import dev.lockstep.cli.CommandSession;
 import dev.lockstep.cli.ExitCode;
 import dev.lockstep.data.ExtendedObject;
 import dev.lockstep.data.InvalidInputException;
-import dev.lockstep.hosting.UnsupportedGuestException;
 import dev.lockstep.measure.LatencySummary;
 import dev.lockstep.metric.HeapProbing;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.Metrics;
+import dev.lockstep.node.RunRejectedException;
 import dev.lockstep.realtime.HeapUse;
 import dev.lockstep.realtime.MachineLimitException;
 import dev.lockstep.recording.Recorder;
@@ -209,7 +209,7 @@ final class RealSession {
             return new Comparison(real, simulate(RealProcedure.toSimulate(simulated, real)));
         } catch (RunFailedException e) {
             throw explained(e);
-        } catch (UnsupportedGuestException e) {
+        } catch (RunRejectedException e) {
             if (!session.isInterrupted()) {
                 throw e;
             }

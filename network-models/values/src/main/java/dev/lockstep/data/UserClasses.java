@@ -4,10 +4,16 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.node.Internal;
 import java.io.File;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Loads and instantiates the classes that a scenario names in a field {@code type}, next to their {@code settings}. */
@@ -62,8 +68,55 @@ public final class UserClasses {
                 .orElse("");
     }
 
-    private static String simpleName(String name) {
+    public static String simpleName(String name) {
         return name.substring(Math.max(name.lastIndexOf('.'), name.lastIndexOf('$')) + 1);
+    }
+
+    /**
+     * Creates an instance whose constructor takes nothing, a record of settings, the cluster or both, or a record of settings itself.
+     *
+     * @param cluster null if a constructor may not take it
+     * @param describer describes an exception of the constructor
+     */
+    public static <T> T create(
+            Class<T> type,
+            @Nullable ObjectNode settings,
+            @Nullable Record cluster,
+            Function<Throwable, String> describer) {
+        Optional<Constructor<?>> usable = Arrays.stream(type.getDeclaredConstructors())
+                .filter(candidate -> !candidate.isSynthetic() && !Modifier.isAbstract(type.getModifiers()))
+                .filter(candidate ->
+                        Arrays.stream(candidate.getParameterTypes()).allMatch(Class::isRecord))
+                .max(Comparator.<Constructor<?>, Boolean>comparing(
+                                one -> takesSettings(one, cluster) == (settings != null))
+                        .thenComparing(Constructor::getParameterCount)
+                        .thenComparing(Constructor::toString));
+        if (usable.isEmpty() && type.isRecord()) {
+            return bind(type, settings);
+        }
+        Constructor<?> constructor = usable.orElseThrow(() -> new IllegalArgumentException("type=" + type.getName()
+                + " must be a concrete top-level or static class with a constructor that takes nothing"
+                + (cluster == null ? " or a record of settings" : ", a Cluster, a record of settings, or both")));
+        if (settings != null && !takesSettings(constructor, cluster)) {
+            throw new IllegalArgumentException(
+                    "settings must be omitted, because no constructor of " + type.getName() + " takes a record");
+        }
+        Object[] arguments = Arrays.stream(constructor.getParameterTypes())
+                .map(parameter -> parameter.isInstance(cluster) ? cluster : bind(parameter, settings))
+                .toArray();
+        try {
+            constructor.setAccessible(true);
+            return type.cast(constructor.newInstance(arguments));
+        } catch (ReflectiveOperationException | ExceptionInInitializerError e) {
+            throw new IllegalArgumentException(
+                    "type=" + type.getName() + " cannot be created: it threw "
+                            + describer.apply(Objects.requireNonNullElse(e.getCause(), e)),
+                    e);
+        }
+    }
+
+    private static boolean takesSettings(Constructor<?> constructor, @Nullable Record cluster) {
+        return Arrays.stream(constructor.getParameterTypes()).anyMatch(parameter -> !parameter.isInstance(cluster));
     }
 
     /** Creates a record from its settings, which may be omitted if all have defaults. */

@@ -9,6 +9,7 @@ import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.liveness.Environment;
 import dev.lockstep.store.Capsule;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -111,8 +112,7 @@ final class BenchmarkRuns {
 
     /** Simulating each packet of a large value is slow, and without loss the window of a busy connection ends up open. */
     private static NetworkConfig simplified(NetworkConfig network) {
-        boolean isLossless = network.loss() == 0 && network.corruption() == 0 && network.burstLoss() == null;
-        return isLossless ? network.withCongestionControl(CongestionControl.NONE) : network;
+        return Environment.loss(network) == 0 ? network.withCongestionControl(CongestionControl.NONE) : network;
     }
 
     private RunResult execute(Run run) {

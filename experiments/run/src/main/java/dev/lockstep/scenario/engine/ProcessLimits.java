@@ -35,6 +35,7 @@ final class ProcessLimits {
         reject(scenario.preload() != null, "preload");
         reject(network.loss() > 0, "network.loss");
         reject(network.burstLoss() != null, "network.burstLoss");
+        reject(network.model() != null, "network.model");
         reject(network.corruption() > 0, "network.corruption");
         reject(network.duplication().probability() > 0, "network.duplication");
         reject(network.reordering().probability() > 0, "network.reordering");

@@ -8,13 +8,13 @@ import dev.lockstep.host.Host;
 import dev.lockstep.host.HostAction;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.host.Observer;
-import dev.lockstep.hosting.UnsupportedGuestException;
 import dev.lockstep.kernel.Simulation;
 import dev.lockstep.measure.Watchdog;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeFactory;
 import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.node.RunRejectedException;
 import dev.lockstep.protocol.AdministrativeAction;
 import dev.lockstep.protocol.Operation;
 import dev.lockstep.protocol.Roles;
@@ -52,7 +52,7 @@ public final class SteppedRun {
     private final @Nullable Node[] nodes;
 
     private @Nullable InvariantViolation violation;
-    private @Nullable UnsupportedGuestException rejected;
+    private @Nullable RunRejectedException rejected;
     private boolean isWatched;
     private boolean isDispatching;
 
@@ -271,7 +271,7 @@ public final class SteppedRun {
         } catch (InvariantViolation e) {
             violation = e;
             throw e;
-        } catch (UnsupportedGuestException e) {
+        } catch (RunRejectedException e) {
             rejected = e;
             throw e;
         } catch (RuntimeException | Error e) {
@@ -288,7 +288,7 @@ public final class SteppedRun {
     private void requireNoFailure() {
         if (rejected != null) {
             // a copy, because try-with-resources fails if closing throws the same exception as its body
-            throw new UnsupportedGuestException(String.valueOf(rejected.getMessage()));
+            throw new RunRejectedException(String.valueOf(rejected.getMessage()));
         }
         if (violation != null) {
             throw violation;

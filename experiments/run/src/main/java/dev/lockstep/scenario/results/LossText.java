@@ -28,6 +28,7 @@ public final class LossText {
                 Stream.of(
                         range(networks, NetworkConfig::loss, "loss"),
                         range(networks, LossText::meanBurstLoss, "burst loss"),
+                        range(networks, network -> network.worstOfModel().loss(), "peak loss"),
                         range(networks, NetworkConfig::corruption, "corruption")),
                 scenarios.stream().map(scenario -> transport(scenario, null)));
     }

@@ -3,6 +3,7 @@ package dev.lockstep.scenario.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.lockstep.network.LinkModel;
 import dev.lockstep.network.NetworkConfig;
 import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.NodeOverride;
@@ -45,8 +46,11 @@ class ProcessFieldsTest {
             "network.loss=0.1",
             "network.burstLoss={meanGood: 1s, meanBad: 10ms}",
             "network.corruption=0.1",
+            "network.model=" + Transparent.class.getName(),
             "network.duplication={probability: 0.1}",
             "network.reordering={probability: 0.1}");
+
+    record Transparent() implements LinkModel {}
 
     @Test
     void everyFieldIsAppliedRejectedOrNoted() {

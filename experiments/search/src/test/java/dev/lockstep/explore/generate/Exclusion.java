@@ -52,6 +52,7 @@ record Exclusion(List<String> protocols, List<String> items, String reason) {
                     "kept as the scenario sets them: a limit that suits one protocol and load would kill others at once",
                     "memory",
                     "overrides.memory"),
+            of(ANY, "names the user's own class, so it is kept as the scenario sets it", "network.model"),
             of(ANY, "limits what is generated", "faultModel"),
             of(ANY, "without it, retries can overload a correct cluster for ever", "flowControl"),
             of(ANY, "only repeats the runs of earlier releases", "runtimeRevision"),
