@@ -1,5 +1,6 @@
 package dev.lockstep.hosting;
 
+import dev.lockstep.node.Internal;
 import dev.lockstep.node.RunRejectedException;
 
 /**
@@ -12,5 +13,11 @@ public final class UnsupportedGuestException extends RunRejectedException {
     /** Creates an exception whose message names the cause, and the call site if there is one. */
     public UnsupportedGuestException(String message) {
         super(message);
+    }
+
+    @Internal
+    @Override
+    public RunRejectedException copy() {
+        return new UnsupportedGuestException(String.valueOf(getMessage()));
     }
 }

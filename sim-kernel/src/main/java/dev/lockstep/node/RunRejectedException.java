@@ -10,4 +10,7 @@ public abstract class RunRejectedException extends RuntimeException {
     protected RunRejectedException(String message) {
         super(message);
     }
+
+    /** Returns another instance to throw, because an exception cannot suppress itself when a resource closes. */
+    public abstract RunRejectedException copy();
 }

@@ -288,7 +288,7 @@ public final class SteppedRun {
     private void requireNoFailure() {
         if (rejected != null) {
             // a copy, because try-with-resources fails if closing throws the same exception as its body
-            throw new RunRejectedException(String.valueOf(rejected.getMessage()));
+            throw rejected.copy();
         }
         if (violation != null) {
             throw violation;
