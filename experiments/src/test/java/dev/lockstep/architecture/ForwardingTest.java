@@ -73,7 +73,9 @@ class ForwardingTest {
                     "BaselineSaveOutput.(columns|metrics|saved) .*",
                     "a baseline has no directory of runs, and no range over fits"),
             new Exemption("ProgressListener.2.(poll|pollAt) .*", "exists to turn the position of a poll into a report"),
-            new Exemption("(Simulation|Partitions?)\\..*", "refers to other partitions, and does not stand in for one"),
+            new Exemption(
+                    "(Simulation|NodeLoop|MergedLoops)\\..*",
+                    "refers to other node loops, and does not stand in for one"),
             new Exemption(
                     "PbftInvariants.(name|interests|observe|finish|undecided|examined) .*",
                     "dispatches to its parts through a table, and also refers to one directly"),

@@ -8,11 +8,11 @@ import java.util.function.Supplier;
 /**
  * A division of the nodes into sets that do not affect each other within a window of virtual time.
  *
- * @param count the number of partitions
- * @param nodes the number of nodes; any added beyond these belong to the first partition
- * @param partitionOf maps a node to its partition, numbered from 0
- * @param networks creates the network of each partition; these may be used concurrently
- * @param lookaheadNanos the shortest delay of a message between partitions, or {@link Long#MAX_VALUE} if they exchange
+ * @param count the number of node loops
+ * @param nodes the number of nodes; any added beyond these belong to the first node loop
+ * @param partitionOf maps a node to its node loop, numbered from 0
+ * @param networks creates the network of each node loop; these may be used concurrently
+ * @param lookaheadNanos the shortest delay of a message between node loops, or {@link Long#MAX_VALUE} if they exchange
  *     none. A faster message is held until its window has ended
  */
 @Internal

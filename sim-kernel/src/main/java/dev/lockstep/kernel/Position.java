@@ -1,7 +1,7 @@
 package dev.lockstep.kernel;
 
 /**
- * The current virtual time and event count of a run. Partitions share one position, except while they run ahead of each
+ * The current virtual time and event count of a run. Node loops share one position, except while they run ahead of each
  * other.
  */
 final class Position {

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Ends a run whose events no longer advance virtual time, however many events a healthy run has. It watches one
- * partition and reads only that partition's counters, so its verdict does not depend on threads.
+ * node loop and reads only that node loop's counters, so its verdict does not depend on threads.
  *
  * <p>A burst, such as an all-to-all exchange at one instant, is wide but shallow: it has a few events for each one that
  * is pending. A stall is deep. The pace is therefore measured over a window in which all pending events could have been
@@ -43,7 +43,7 @@ final class StallDetector {
     /** Under overload, each operation may leave a few messages at each node. */
     private static final long BACKLOG_PER_ACTION_AND_NODE = 4;
 
-    /** Partitions divide the constant allowances, because all may stall together, but into no more parts than this. */
+    /** Node loops divide the constant allowances, because all may stall together, but into no more parts than this. */
     private static final int MAX_PARTS = 100;
 
     private final long endNanos;
@@ -58,7 +58,7 @@ final class StallDetector {
     private long windowActions;
     private long peakPending;
 
-    /** Creates the detector of one partition; {@code partitioning} is null if it is the only one. */
+    /** Creates the detector of one node loop; {@code partitioning} is null if it is the only one. */
     StallDetector(long endNanos, @Nullable Partitioning partitioning) {
         this.endNanos = endNanos;
         // the load and the peers of a logical process can be in the others

@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The timers of all nodes in a partition. Postponing a timer is a single store: when its queued event pops early, it is
+ * The timers of all nodes in a node loop. Postponing a timer is a single store: when its queued event pops early, it is
  * queued again for the new deadline. Moving a deadline earlier queues a new event with a new generation, and the stale
  * event is ignored when it pops. Cancelling is also a single store.
  */

@@ -28,7 +28,7 @@ final class Worker {
     private final int node;
     private final int thread;
     private final NodeTable nodes;
-    private final Partition partition;
+    private final NodeLoop nodeLoop;
     private final Queue<Job> incoming = new ArrayDeque<>();
     private final Queue<Job> outgoing = new ArrayDeque<>();
     private final InboxMeter meter = new InboxMeter();
@@ -45,11 +45,11 @@ final class Worker {
 
     private long cpuNanos;
 
-    Worker(int node, int thread, NodeTable nodes, Partition partition) {
+    Worker(int node, int thread, NodeTable nodes, NodeLoop nodeLoop) {
         this.node = node;
         this.thread = thread;
         this.nodes = nodes;
-        this.partition = partition;
+        this.nodeLoop = nodeLoop;
     }
 
     /** Passes an entry to the next stage after the earlier jobs of its direction and the given CPU time. */
@@ -63,7 +63,7 @@ final class Worker {
             current = job;
             proceed(nowNanos);
         } else {
-            (partition.slab.from(entry) == node ? outgoing : incoming).add(job);
+            (nodeLoop.slab.from(entry) == node ? outgoing : incoming).add(job);
             meter.enqueued(0, nowNanos);
             nodes.inboxes.enqueued(node, nowNanos);
         }
@@ -83,7 +83,7 @@ final class Worker {
         if (cores == null || cores.isAvailable(nowNanos)) {
             run(nowNanos);
         } else if (isRunnable()) {
-            cores.enqueue(node, thread, partition.agenda, nowNanos);
+            cores.enqueue(node, thread, nodeLoop.agenda, nowNanos);
         }
     }
 
@@ -101,7 +101,7 @@ final class Worker {
         long nanos = Math.round(current.nanos * factor);
         running = new SlowedWork(nowNanos, Math.addExact(nowNanos, nanos), factor);
         cpuNanos += nanos;
-        partition.sender.schedule(running.endNanos(), onDue);
+        nodeLoop.sender.schedule(running.endNanos(), onDue);
         MachineCores cores = nodes.sharedCores(node);
         if (cores != null) {
             cores.occupy(node, nowNanos, nanos, factor);
@@ -121,7 +121,7 @@ final class Worker {
 
     /** An event cannot leave the agenda, so this is also called for work that has since moved. */
     private void finish() {
-        long nowNanos = partition.nowNanos();
+        long nowNanos = nodeLoop.nowNanos();
         Job job = current;
         if (job != null && running != null && running.endNanos() <= nowNanos) {
             current = null;
@@ -135,7 +135,7 @@ final class Worker {
     void factorChanged(long nowNanos) {
         if (running != null) {
             cpuNanos -= running.reschedule(nowNanos, nowNanos, nodes.cpuFactor(node));
-            partition.sender.schedule(running.endNanos(), onDue);
+            nodeLoop.sender.schedule(running.endNanos(), onDue);
         }
     }
 
@@ -153,22 +153,22 @@ final class Worker {
     void crash(long nowNanos) {
         pause(nowNanos);
         if (current != null) {
-            partition.slab.release(current.entry);
+            nodeLoop.slab.release(current.entry);
             current = null;
         }
         while (!isIdle()) {
-            partition.slab.release(takeNext().entry);
+            nodeLoop.slab.release(takeNext().entry);
         }
         meter.cleared(0, nowNanos);
     }
 
     /** Returns the CPU time spent so far. */
     long cpuNanos() {
-        return cpuNanos - (running == null ? 0 : running.remainingNanos(partition.nowNanos()));
+        return cpuNanos - (running == null ? 0 : running.remainingNanos(nodeLoop.nowNanos()));
     }
 
     long waitedNanos() {
-        return meter.waitedNanos(0, partition.nowNanos());
+        return meter.waitedNanos(0, nodeLoop.nowNanos());
     }
 
     int departures() {

@@ -13,26 +13,26 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Merges the events of several partitions into their total order: by time, then by partition, then by sequence. The
- * first partition has no nodes. It holds the boots and the global actions, such as faults, which therefore precede
+ * Merges the events of several node loops into their total order: by time, then by node loop, then by sequence. The
+ * first node loop has no nodes. It holds the boots and the global actions, such as faults, which therefore precede
  * other events of the same instant.
  *
- * <p>The fingerprint combines those of the partitions, and checkpoints are taken only between windows. Neither depends
+ * <p>The fingerprint combines those of the node loops, and checkpoints are taken only between windows. Neither depends
  * on how the events of a window were interleaved, so {@link RunAhead} produces the same values.
  */
-final class Partitions implements EventLoop {
-    /** Long enough to amortize loading a partition's state into the cache. */
+final class MergedLoops implements EventLoop {
+    /** Long enough to amortize loading a node loop's state into the cache. */
     private static final long LONGEST_WINDOW_NANOS = 1_000_000_000;
 
-    private final List<Partition> all;
-    private final Partition control;
+    private final List<NodeLoop> all;
+    private final NodeLoop control;
     private final Partitioning partitioning;
     private final long windowNanos;
     private final Exchange exchange;
     private final Position position;
     private final Tournament earliest;
 
-    /** The log of each partition, valid while they run ahead. */
+    /** The log of each node loop, valid while they run ahead. */
     private final @Nullable SummaryLog[] summaries;
 
     private final List<Checkpoint> checkpoints = new ArrayList<>();
@@ -40,18 +40,18 @@ final class Partitions implements EventLoop {
     private long checkpointedEvents;
     private long windowEndNanos = -1;
 
-    private Partition current;
+    private NodeLoop current;
 
-    /** Whether events may have been added to a partition without updating {@link #earliest}. */
+    /** Whether events may have been added to a node loop without updating {@link #earliest}. */
     private boolean isStale = true;
 
     private boolean areRunningAhead;
 
-    Partitions(SimulationBuilder builder, Partitioning partitioning, SharedState shared) {
+    MergedLoops(SimulationBuilder builder, Partitioning partitioning, SharedState shared) {
         shared.timerSlots.ensureNodes(partitioning.nodes());
         shared.drawSlots.ensureNodes(partitioning.nodes());
         all = Stream.generate(() ->
-                        new Partition(builder, shared, partitioning.networks().get(), Long.MAX_VALUE))
+                        new NodeLoop(builder, shared, partitioning.networks().get(), Long.MAX_VALUE))
                 .limit(1 + partitioning.count())
                 .toList();
         control = all.get(0);
@@ -73,7 +73,7 @@ final class Partitions implements EventLoop {
         }
     }
 
-    /** Sets the log of a partition that is about to run ahead. */
+    /** Sets the log of a node loop that is about to run ahead. */
     void summarizeTo(int index, SummaryLog log) {
         summaries[index] = log;
     }
@@ -102,15 +102,15 @@ final class Partitions implements EventLoop {
             rebuild();
         }
         int index = isStale ? 0 : earliest.winner();
-        Partition partition = all.get(index);
-        current = partition;
-        partition.dispatchNext(timeNanos);
-        earliest.update(index, partition.nextNanos());
+        NodeLoop nodeLoop = all.get(index);
+        current = nodeLoop;
+        nodeLoop.dispatchNext(timeNanos);
+        earliest.update(index, nodeLoop.nextNanos());
         isStale |= index == 0;
     }
 
     /**
-     * Advances to the window of the next event, whose time is {@code timeNanos}. Returns whether partitions must
+     * Advances to the window of the next event, whose time is {@code timeNanos}. Returns whether node loops must
      * {@link #receive} messages before they dispatch events.
      */
     boolean enterWindowOf(long timeNanos) {
@@ -124,7 +124,7 @@ final class Partitions implements EventLoop {
         return exchange.nextWindow(windowEndNanos);
     }
 
-    /** Enqueues the messages that were sent to a partition in the previous window. */
+    /** Enqueues the messages that were sent to a node loop in the previous window. */
     void receive(int index) {
         exchange.receive(index, all.get(index).sender);
     }
@@ -146,7 +146,7 @@ final class Partitions implements EventLoop {
     }
 
     /**
-     * Sets whether the partitions are running independently. While they are, any access across partitions aborts the
+     * Sets whether the node loops are running independently. While they are, any access across node loops aborts the
      * run.
      */
     void setRunningAhead(boolean isAhead) {
@@ -162,12 +162,12 @@ final class Partitions implements EventLoop {
     }
 
     @Override
-    public List<Partition> all() {
+    public List<NodeLoop> all() {
         return all;
     }
 
     @Override
-    public Partition of(int node) {
+    public NodeLoop of(int node) {
         return all.get(indexOf(node));
     }
 
@@ -176,7 +176,7 @@ final class Partitions implements EventLoop {
     }
 
     @Override
-    public Partition enter(int node) {
+    public NodeLoop enter(int node) {
         requireSequential("an observer acted on a node");
         if (!current.callback.isRunning()) {
             current = of(node);
@@ -185,7 +185,7 @@ final class Partitions implements EventLoop {
     }
 
     @Override
-    public Partition current() {
+    public NodeLoop current() {
         return current;
     }
 
@@ -204,8 +204,8 @@ final class Partitions implements EventLoop {
     @Override
     public long fingerprint() {
         long combined = 0;
-        for (Partition partition : all) {
-            combined = Mix.mix(combined, partition.fingerprint());
+        for (NodeLoop nodeLoop : all) {
+            combined = Mix.mix(combined, nodeLoop.fingerprint());
         }
         return combined;
     }
