@@ -1,9 +1,11 @@
 package dev.lockstep.workload;
 
 import dev.lockstep.data.Automatic;
+import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.data.UnsetFields;
 import dev.lockstep.node.Internal;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param start see {@link Workload#start()}
  * @param stop see {@link Workload#stop()}
  * @param operations the operation mix
+ * @param gaps the distribution of the time between consecutive arrivals of all clients together, scaled so that the mean
+ *     load is {@code rate}; it replaces the exponential gaps of Poisson arrivals. Null leaves the gaps to {@code arrivals}
  * @param unset internal: whether {@code start} is {@code auto}
  */
 public record OpenLoop(
@@ -24,6 +28,7 @@ public record OpenLoop(
         @Automatic Duration start,
         @Nullable Duration stop,
         OperationMix operations,
+        @Nullable DurationDistribution gaps,
         @Internal UnsetFields unset)
         implements Workload {
 
@@ -35,17 +40,25 @@ public record OpenLoop(
                 Duration.ofSeconds(1),
                 null,
                 OperationMix.defaults(),
+                null,
                 UnsetFields.automatic(Workloads.START));
     }
 
     @Internal
     public OpenLoop {
         Workload.requireWindow(start, stop);
+        if (gaps != null) {
+            GapSequence.requireMean(gaps);
+            if (arrivals == Arrivals.CONSTANT) {
+                throw new IllegalArgumentException(
+                        "gaps must not be set with arrivals=CONSTANT; set arrivals=POISSON, whose gaps it replaces");
+            }
+        }
     }
 
     /** Creates an open loop that starts at the given time, whether or not the cluster serves by then. */
     public OpenLoop(Arrivals arrivals, Rate rate, Duration start, @Nullable Duration stop, OperationMix operations) {
-        this(arrivals, rate, start, stop, operations, UnsetFields.NONE);
+        this(arrivals, rate, start, stop, operations, null, UnsetFields.NONE);
     }
 
     /** Creates an open loop with a constant rate, in operations per second. */
@@ -55,27 +68,36 @@ public record OpenLoop(
 
     /** Returns a copy that starts at the given time of the run, whether or not the cluster serves by then. */
     public OpenLoop startingAt(Duration time) {
-        return new OpenLoop(arrivals, rate, time, stop, operations);
+        return new OpenLoop(arrivals, rate, time, stop, operations, gaps, UnsetFields.NONE);
     }
 
     /** Returns a copy that stops invoking operations at the given time of the run. */
     public OpenLoop until(Duration time) {
-        return new OpenLoop(arrivals, rate, start, time, operations, unset);
+        return new OpenLoop(arrivals, rate, start, time, operations, gaps, unset);
     }
 
     /** Returns a copy with the given operation mix, such as {@link Workloads#uniformKeys}. */
     public OpenLoop withOperations(OperationMix mix) {
-        return new OpenLoop(arrivals, rate, start, stop, mix, unset);
+        return new OpenLoop(arrivals, rate, start, stop, mix, gaps, unset);
     }
 
-    /** Returns a copy with the given arrival process. */
+    /** Returns a copy with the given arrival process, and without {@link #gaps}. */
     public OpenLoop withArrivals(Arrivals process) {
-        return new OpenLoop(process, rate, start, stop, operations, unset);
+        return new OpenLoop(process, rate, start, stop, operations, null, unset);
+    }
+
+    /**
+     * Returns a copy with the same rate, whose {@link #gaps} have the shape of the given distribution.
+     *
+     * @throws IllegalArgumentException unless its mean is positive and finite
+     */
+    public OpenLoop withGaps(DurationDistribution distribution) {
+        return new OpenLoop(Arrivals.POISSON, rate, start, stop, operations, distribution, unset);
     }
 
     @Internal
     public OpenLoop withRate(Rate offered) {
-        return new OpenLoop(arrivals, offered, start, stop, operations, unset);
+        return new OpenLoop(arrivals, offered, start, stop, operations, gaps, unset);
     }
 
     @Internal
@@ -91,7 +113,11 @@ public record OpenLoop(
 
     @Override
     public List<String> notes(Duration runTime) {
-        return Ycsb.notes(operations);
+        List<String> notes = new ArrayList<>(Ycsb.notes(operations));
+        if (gaps != null && rate instanceof Rate.Steady steady) {
+            GapSequence.scalingNote(gaps, steady.perSecond()).ifPresent(notes::add);
+        }
+        return notes;
     }
 
     @Override

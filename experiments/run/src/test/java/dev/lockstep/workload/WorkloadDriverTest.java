@@ -1,8 +1,10 @@
 package dev.lockstep.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.kernel.Simulation;
 import dev.lockstep.node.Message;
@@ -16,6 +18,7 @@ import dev.lockstep.protocol.Outcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class WorkloadDriverTest {
@@ -48,6 +51,43 @@ class WorkloadDriverTest {
             squares += (gap - mean) * (gap - mean);
         }
         assertThat(Math.sqrt(squares / invocations.size())).isCloseTo(mean, within(0.1 * mean));
+    }
+
+    @Test
+    void gapsSeparateTheArrivalsOfAllClientsAndAreScaledToTheRate() {
+        OpenLoop load = withGaps(
+                new DurationDistribution.Empirical(List.of(Duration.ofMillis(2), Duration.ofMillis(18))),
+                Rate.steady(200));
+        List<Invocation> invocations = run(load, 7, Duration.ZERO);
+        assertThat(IntStream.range(1, invocations.size())
+                        .mapToLong(i ->
+                                Math.round((invocations.get(i).timeNanos - invocations.get(i - 1).timeNanos) / 1e3)))
+                .containsOnly(1_000L, 9_000L);
+        assertThat(load.notes(RUN)).singleElement().asString().endsWith("set its rate to 100");
+        assertThat(load.withRate(Rate.steady(100)).notes(RUN)).isEmpty();
+    }
+
+    /** The gaps' coefficient of variation is 1.46, so five standard deviations of the count (p below 1e-6) are 730. */
+    @Test
+    void theRateSetsTheLoadOnARampAndWithNegativeSamples() {
+        OpenLoop load = withGaps(
+                new DurationDistribution.Normal(Duration.ZERO, SECOND),
+                Workloads.ramp(500, 1_500, Duration.ofSeconds(10)).rate());
+        assertThat(run(load, 3, Duration.ZERO).size()).isCloseTo(10_000, within(730));
+    }
+
+    @Test
+    void gapsNeedAPositiveFiniteMean() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> withGaps(DurationDistribution.ZERO, Rate.steady(1)))
+                .withMessageContaining("positive mean");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> withGaps(new DurationDistribution.Pareto(SECOND, 1), Rate.steady(1)))
+                .withMessageContaining("finite mean");
+    }
+
+    private static OpenLoop withGaps(DurationDistribution gaps, Rate rate) {
+        return OpenLoop.defaults().withGaps(gaps).withRate(rate).startingAt(SECOND);
     }
 
     @Test

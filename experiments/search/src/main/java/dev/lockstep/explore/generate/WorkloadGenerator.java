@@ -118,7 +118,14 @@ final class WorkloadGenerator {
                     usual.unset());
         }
         OpenLoop open = (OpenLoop) load;
-        return new OpenLoop(open.arrivals(), open.rate(), usual.start(), open.stop(), open.operations(), usual.unset());
+        return new OpenLoop(
+                open.arrivals(),
+                open.rate(),
+                usual.start(),
+                open.stop(),
+                open.operations(),
+                open.gaps(),
+                usual.unset());
     }
 
     /** Returns an open loop with this many operations per group and longest timeout, or as many as are safe. */

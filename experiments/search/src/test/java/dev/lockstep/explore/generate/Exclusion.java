@@ -122,6 +122,7 @@ record Exclusion(List<String> protocols, List<String> items, String reason) {
                     "network.burstLoss.lossInBad",
                     "network.retransmission.longest",
                     "workload.rate.stairs",
+                    "workload.gaps",
                     "workload.operations.keys.hotSpot",
                     "workload.operations.valueSize.exponential",
                     "workload.operations.valueSize.logNormal",
