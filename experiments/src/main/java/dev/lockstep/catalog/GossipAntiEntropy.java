@@ -2,7 +2,7 @@ package dev.lockstep.catalog;
 
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
-import dev.lockstep.cli.Lockstep;
+import dev.lockstep.catalog.support.CatalogEntries;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.gossip.antientropy.AntiEntropyOptions;
@@ -37,7 +37,7 @@ public final class GossipAntiEntropy implements CatalogEntry {
 
     /** Runs this experiment. Accepts the same arguments as {@code lockstep run}. */
     public static void main(String[] args) {
-        Lockstep.main(CatalogArguments.run("gossip-anti-entropy", args));
+        CatalogEntries.runThisClass(args);
     }
 
     @Override
@@ -52,9 +52,7 @@ public final class GossipAntiEntropy implements CatalogEntry {
 
     @Override
     public Scenario scenario() {
-        return Scenario.builder("anti-entropy")
-                .name(name())
-                .description(ReleasedDescriptions.GOSSIP_ANTI_ENTROPY)
+        return CatalogEntries.builder(this, "anti-entropy")
                 .nodes(100)
                 .clients(0)
                 .options(AntiEntropyOptions.DEFAULTS.with(Direction.PUSH_PULL, new Seeding(10_000, 100, 100)))

@@ -1,6 +1,6 @@
 package dev.lockstep.catalog;
 
-import dev.lockstep.cli.Lockstep;
+import dev.lockstep.catalog.support.CatalogEntries;
 import dev.lockstep.gossip.rumor.RumorOptions;
 import dev.lockstep.gossip.rumor.RumorOptions.Exchange;
 import dev.lockstep.gossip.rumor.RumorOptions.Removal;
@@ -34,7 +34,7 @@ public final class GossipAtScale implements CatalogEntry {
 
     /** Runs this experiment. Accepts the same arguments as {@code lockstep run}. */
     public static void main(String[] args) {
-        Lockstep.main(CatalogArguments.run("gossip-at-scale", args));
+        CatalogEntries.runThisClass(args);
     }
 
     @Override
@@ -49,9 +49,7 @@ public final class GossipAtScale implements CatalogEntry {
 
     @Override
     public Scenario scenario() {
-        return Scenario.builder("rumor")
-                .name(name())
-                .description(ReleasedDescriptions.GOSSIP_AT_SCALE)
+        return CatalogEntries.builder(this, "rumor")
                 .nodes(100_000)
                 .clients(0)
                 .options(RumorOptions.DEFAULTS

@@ -2,7 +2,7 @@ package dev.lockstep.catalog;
 
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
-import dev.lockstep.cli.Lockstep;
+import dev.lockstep.catalog.support.CatalogEntries;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.Quantities;
 import dev.lockstep.fault.Fault;
@@ -52,7 +52,7 @@ public final class GossipBroadcastCompare implements CatalogEntry {
 
     /** Runs this experiment. Accepts the same arguments as {@code lockstep run}. */
     public static void main(String[] args) {
-        Lockstep.main(CatalogArguments.run("gossip-broadcast-compare", args));
+        CatalogEntries.runThisClass(args);
     }
 
     @Override
@@ -72,9 +72,7 @@ public final class GossipBroadcastCompare implements CatalogEntry {
 
     @Override
     public Scenario scenario() {
-        return Scenario.builder("broadcast")
-                .name(name())
-                .description(ReleasedDescriptions.GOSSIP_BROADCAST_COMPARE)
+        return CatalogEntries.builder(this, "broadcast")
                 .nodes(500)
                 .clients(5)
                 .options(BroadcastOptions.DEFAULTS)

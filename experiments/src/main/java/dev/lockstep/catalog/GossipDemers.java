@@ -1,6 +1,6 @@
 package dev.lockstep.catalog;
 
-import dev.lockstep.cli.Lockstep;
+import dev.lockstep.catalog.support.CatalogEntries;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.gossip.rumor.RumorOptions;
 import dev.lockstep.gossip.rumor.RumorOptions.Exchange;
@@ -36,7 +36,7 @@ public final class GossipDemers implements CatalogEntry {
 
     /** Runs this experiment. Accepts the same arguments as {@code lockstep run}. */
     public static void main(String[] args) {
-        Lockstep.main(CatalogArguments.run("gossip-demers", args));
+        CatalogEntries.runThisClass(args);
     }
 
     @Override
@@ -78,7 +78,7 @@ public final class GossipDemers implements CatalogEntry {
 
     @Override
     public Scenario scenario() {
-        return GossipRumor.published(name(), ReleasedDescriptions.GOSSIP_DEMERS);
+        return GossipRumor.published(this);
     }
 
     @Override

@@ -1,6 +1,6 @@
 package dev.lockstep.catalog;
 
-import dev.lockstep.cli.Lockstep;
+import dev.lockstep.catalog.support.CatalogEntries;
 import dev.lockstep.fault.Faults;
 import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.Scenario;
@@ -17,7 +17,7 @@ public final class GossipLarge implements CatalogEntry {
 
     /** Runs this experiment. Accepts the same arguments as {@code lockstep run}. */
     public static void main(String[] args) {
-        Lockstep.main(CatalogArguments.run("gossip-large", args));
+        CatalogEntries.runThisClass(args);
     }
 
     @Override
@@ -32,9 +32,7 @@ public final class GossipLarge implements CatalogEntry {
 
     @Override
     public Scenario scenario() {
-        return Scenario.builder("gossip")
-                .name(name())
-                .description(description())
+        return CatalogEntries.builder(this, "gossip")
                 .nodes(5_000)
                 .workload(Workloads.openLoop(30).until(Duration.ofSeconds(21)))
                 .fault(Faults.at(Duration.ofSeconds(10)).node(0).crash().lasting(Duration.ofSeconds(5)))

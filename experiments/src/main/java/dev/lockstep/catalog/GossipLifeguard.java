@@ -1,6 +1,6 @@
 package dev.lockstep.catalog;
 
-import dev.lockstep.cli.Lockstep;
+import dev.lockstep.catalog.support.CatalogEntries;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.NumberFormats;
@@ -40,7 +40,7 @@ public final class GossipLifeguard implements CatalogEntry {
 
     /** Runs this experiment. Accepts the same arguments as {@code lockstep run}. */
     public static void main(String[] args) {
-        Lockstep.main(CatalogArguments.run("gossip-lifeguard", args));
+        CatalogEntries.runThisClass(args);
     }
 
     @Override
@@ -64,7 +64,7 @@ public final class GossipLifeguard implements CatalogEntry {
         SwimOptions memberlist = SwimOptions.DEFAULTS.withGossip(Gossip.MEMBERLIST);
         return swim.toBuilder()
                 .name(name())
-                .description(ReleasedDescriptions.GOSSIP_LIFEGUARD)
+                .description(CatalogEntries.description(this))
                 .nodes(128)
                 .options(memberlist.withSuspicion(memberlist.suspicion(), SUSPICION_MULTIPLIER))
                 .network(swim.network().withLoss(0))

@@ -1,6 +1,6 @@
 package dev.lockstep.catalog;
 
-import dev.lockstep.cli.Lockstep;
+import dev.lockstep.catalog.support.CatalogEntries;
 import dev.lockstep.gossip.rumor.RumorOptions;
 import dev.lockstep.host.CostModel;
 import dev.lockstep.network.Networks;
@@ -28,7 +28,7 @@ public final class GossipRumor implements CatalogEntry {
 
     /** Runs this experiment. Accepts the same arguments as {@code lockstep run}. */
     public static void main(String[] args) {
-        Lockstep.main(CatalogArguments.run("gossip-rumor", args));
+        CatalogEntries.runThisClass(args);
     }
 
     @Override
@@ -48,17 +48,15 @@ public final class GossipRumor implements CatalogEntry {
 
     @Override
     public Scenario scenario() {
-        return published(name(), ReleasedDescriptions.GOSSIP_RUMOR);
+        return published(this);
     }
 
     /**
      * Returns the paper's model: 1,000 nodes in synchronous one-second cycles, where a message arrives in the cycle in
      * which it is sent.
      */
-    static Scenario published(String name, String description) {
-        return Scenario.builder("rumor")
-                .name(name)
-                .description(description)
+    static Scenario published(CatalogEntry entry) {
+        return CatalogEntries.builder(entry, "rumor")
                 .nodes(DemersRow.NODES)
                 .clients(0)
                 .options(RumorOptions.DEFAULTS)

@@ -1,6 +1,6 @@
 package dev.lockstep.catalog;
 
-import dev.lockstep.cli.Lockstep;
+import dev.lockstep.catalog.support.CatalogEntries;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.gossip.swim.SwimOptions;
 import dev.lockstep.host.CostModel;
@@ -29,7 +29,7 @@ public final class GossipSwim implements CatalogEntry {
 
     /** Runs this experiment. Accepts the same arguments as {@code lockstep run}. */
     public static void main(String[] args) {
-        Lockstep.main(CatalogArguments.run("gossip-swim", args));
+        CatalogEntries.runThisClass(args);
     }
 
     @Override
@@ -54,9 +54,7 @@ public final class GossipSwim implements CatalogEntry {
 
     @Override
     public Scenario scenario() {
-        return Scenario.builder("swim")
-                .name(name())
-                .description(ReleasedDescriptions.GOSSIP_SWIM)
+        return CatalogEntries.builder(this, "swim")
                 .nodes(100)
                 .clients(0)
                 .options(SwimOptions.DEFAULTS)

@@ -1,6 +1,6 @@
 package dev.lockstep.catalog;
 
-import dev.lockstep.cli.Lockstep;
+import dev.lockstep.catalog.support.CatalogEntries;
 import dev.lockstep.fault.Faults;
 import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.Scenario;
@@ -16,7 +16,7 @@ public final class GossipSwimLarge implements CatalogEntry {
 
     /** Runs this experiment. Accepts the same arguments as {@code lockstep run}. */
     public static void main(String[] args) {
-        Lockstep.main(CatalogArguments.run("gossip-swim-large", args));
+        CatalogEntries.runThisClass(args);
     }
 
     @Override

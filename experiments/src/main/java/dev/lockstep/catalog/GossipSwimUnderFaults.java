@@ -1,6 +1,6 @@
 package dev.lockstep.catalog;
 
-import dev.lockstep.cli.Lockstep;
+import dev.lockstep.catalog.support.CatalogEntries;
 import dev.lockstep.fault.FaultIntensity;
 import dev.lockstep.fault.Faults;
 import dev.lockstep.gossip.swim.ConvergenceBound;
@@ -28,7 +28,7 @@ public final class GossipSwimUnderFaults implements CatalogEntry {
 
     /** Runs this experiment. Accepts the same arguments as {@code lockstep run}. */
     public static void main(String[] args) {
-        Lockstep.main(CatalogArguments.run("gossip-swim-under-faults", args));
+        CatalogEntries.runThisClass(args);
     }
 
     @Override
@@ -49,9 +49,7 @@ public final class GossipSwimUnderFaults implements CatalogEntry {
     @Override
     public Scenario scenario() {
         FaultIntensity faults = faults();
-        return Scenario.builder("swim")
-                .name(name())
-                .description(ReleasedDescriptions.GOSSIP_SWIM_UNDER_FAULTS)
+        return CatalogEntries.builder(this, "swim")
                 .nodes(MEMBERS)
                 .clients(0)
                 .options(SwimOptions.DEFAULTS)

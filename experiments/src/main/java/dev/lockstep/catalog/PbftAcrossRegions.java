@@ -1,6 +1,6 @@
 package dev.lockstep.catalog;
 
-import dev.lockstep.cli.Lockstep;
+import dev.lockstep.catalog.support.CatalogEntries;
 import dev.lockstep.fault.Faults;
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.network.Networks;
@@ -25,7 +25,7 @@ public final class PbftAcrossRegions implements CatalogEntry {
 
     /** Runs this experiment. Accepts the same arguments as {@code lockstep run}. */
     public static void main(String[] args) {
-        Lockstep.main(CatalogArguments.run("pbft-across-regions", args));
+        CatalogEntries.runThisClass(args);
     }
 
     @Override
@@ -40,9 +40,7 @@ public final class PbftAcrossRegions implements CatalogEntry {
 
     @Override
     public Scenario scenario() {
-        return Scenario.builder("pbft")
-                .name(name())
-                .description(ReleasedDescriptions.PBFT_ACROSS_REGIONS)
+        return CatalogEntries.builder(this, "pbft")
                 .nodes(4)
                 .clients(4)
                 .network(Networks.regions("us-east-1", "us-west-2", "eu-west-1", "ap-northeast-1"))

@@ -1,6 +1,6 @@
 package dev.lockstep.catalog;
 
-import dev.lockstep.cli.Lockstep;
+import dev.lockstep.catalog.support.CatalogEntries;
 import dev.lockstep.fault.FaultIntensity;
 import dev.lockstep.fault.Faults;
 import dev.lockstep.network.Networks;
@@ -37,7 +37,7 @@ public final class PbftByzantine implements CatalogEntry {
 
     /** Runs this experiment. Accepts the same arguments as {@code lockstep run}. */
     public static void main(String[] args) {
-        Lockstep.main(CatalogArguments.run("pbft-byzantine", args));
+        CatalogEntries.runThisClass(args);
     }
 
     @Override
@@ -52,9 +52,7 @@ public final class PbftByzantine implements CatalogEntry {
 
     @Override
     public Scenario scenario() {
-        return Scenario.builder("pbft")
-                .name(name())
-                .description(ReleasedDescriptions.PBFT_BYZANTINE)
+        return CatalogEntries.builder(this, "pbft")
                 .nodes(4)
                 .clients(3)
                 .options(PbftOptions.DEFAULTS

@@ -1,6 +1,6 @@
 package dev.lockstep.catalog;
 
-import dev.lockstep.cli.Lockstep;
+import dev.lockstep.catalog.support.CatalogEntries;
 import dev.lockstep.fault.Faults;
 import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.Scenario;
@@ -16,7 +16,7 @@ public final class PbftLarge implements CatalogEntry {
 
     /** Runs this experiment. Accepts the same arguments as {@code lockstep run}. */
     public static void main(String[] args) {
-        Lockstep.main(CatalogArguments.run("pbft-large", args));
+        CatalogEntries.runThisClass(args);
     }
 
     @Override
@@ -31,9 +31,7 @@ public final class PbftLarge implements CatalogEntry {
 
     @Override
     public Scenario scenario() {
-        return Scenario.builder("pbft")
-                .name(name())
-                .description(description())
+        return CatalogEntries.builder(this, "pbft")
                 .nodes(250)
                 .workload(Workloads.openLoop(5))
                 .fault(Faults.at(Duration.ofSeconds(5)).leader().crash())

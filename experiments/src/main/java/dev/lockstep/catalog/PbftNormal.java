@@ -1,6 +1,6 @@
 package dev.lockstep.catalog;
 
-import dev.lockstep.cli.Lockstep;
+import dev.lockstep.catalog.support.CatalogEntries;
 import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.host.CostModel;
 import dev.lockstep.network.Networks;
@@ -27,7 +27,7 @@ public final class PbftNormal implements CatalogEntry {
 
     /** Runs this experiment. Accepts the same arguments as {@code lockstep run}. */
     public static void main(String[] args) {
-        Lockstep.main(CatalogArguments.run("pbft-normal", args));
+        CatalogEntries.runThisClass(args);
     }
 
     @Override
@@ -42,9 +42,7 @@ public final class PbftNormal implements CatalogEntry {
 
     @Override
     public Scenario scenario() {
-        return Scenario.builder("pbft")
-                .name(name())
-                .description(ReleasedDescriptions.PBFT_NORMAL)
+        return CatalogEntries.builder(this, "pbft")
                 .nodes(4)
                 .clients(1)
                 .options(PbftOptions.DEFAULTS

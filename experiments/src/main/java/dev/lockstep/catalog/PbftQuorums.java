@@ -1,8 +1,12 @@
 package dev.lockstep.catalog;
 
-import dev.lockstep.cli.Lockstep;
+import dev.lockstep.catalog.support.CatalogEntries;
+import dev.lockstep.network.Networks;
 import dev.lockstep.scenario.CatalogEntry;
+import dev.lockstep.scenario.Disk;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.workload.Workloads;
+import java.time.Duration;
 
 /**
  * The PBFT arm of {@link RaftVersusPbft}, or of {@code compare raft-quorums pbft-quorums --set nodes=4,7,16,31,64}.
@@ -16,7 +20,7 @@ public final class PbftQuorums implements CatalogEntry {
 
     /** Runs this experiment. Accepts the same arguments as {@code lockstep run}. */
     public static void main(String[] args) {
-        Lockstep.main(CatalogArguments.run("pbft-quorums", args));
+        CatalogEntries.runThisClass(args);
     }
 
     @Override
@@ -31,9 +35,15 @@ public final class PbftQuorums implements CatalogEntry {
 
     @Override
     public Scenario scenario() {
-        return QuorumSetup.of("pbft")
-                .name(name())
-                .description(ReleasedDescriptions.PBFT_QUORUMS)
+        return CatalogEntries.builder(this, "pbft")
+                .nodes(7)
+                .clients(5)
+                .network(Networks.lan())
+                .disk(Disk.instant())
+                .workload(Workloads.openLoop(100)
+                        .until(Duration.ofSeconds(6))
+                        .withOperations(Workloads.uniformKeys(1_000).writesOnly()))
+                .duration(Duration.ofSeconds(7))
                 .build();
     }
 }

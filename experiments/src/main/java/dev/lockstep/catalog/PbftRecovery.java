@@ -1,6 +1,6 @@
 package dev.lockstep.catalog;
 
-import dev.lockstep.cli.Lockstep;
+import dev.lockstep.catalog.support.CatalogEntries;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
@@ -53,7 +53,7 @@ public final class PbftRecovery implements CatalogEntry {
 
     /** Runs this experiment. Accepts the same arguments as {@code lockstep run}. */
     public static void main(String[] args) {
-        Lockstep.main(CatalogArguments.run("pbft-recovery", args));
+        CatalogEntries.runThisClass(args);
     }
 
     @Override
@@ -73,9 +73,7 @@ public final class PbftRecovery implements CatalogEntry {
 
     @Override
     public Scenario scenario() {
-        return Scenario.builder("pbft")
-                .name(name())
-                .description(ReleasedDescriptions.PBFT_RECOVERY)
+        return CatalogEntries.builder(this, "pbft")
                 .nodes(REPLICAS)
                 .clients(3)
                 .options(PbftOptions.DEFAULTS

@@ -1,6 +1,6 @@
 package dev.lockstep.catalog;
 
-import dev.lockstep.cli.Lockstep;
+import dev.lockstep.catalog.support.CatalogEntries;
 import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.fault.Faults;
 import dev.lockstep.network.Networks;
@@ -30,7 +30,7 @@ public final class PbftUnderFaults implements CatalogEntry {
 
     /** Runs this experiment. Accepts the same arguments as {@code lockstep run}. */
     public static void main(String[] args) {
-        Lockstep.main(CatalogArguments.run("pbft-under-faults", args));
+        CatalogEntries.runThisClass(args);
     }
 
     @Override
@@ -45,9 +45,7 @@ public final class PbftUnderFaults implements CatalogEntry {
 
     @Override
     public Scenario scenario() {
-        return Scenario.builder("pbft")
-                .name(name())
-                .description(ReleasedDescriptions.PBFT_UNDER_FAULTS)
+        return CatalogEntries.builder(this, "pbft")
                 .nodes(4)
                 .clients(3)
                 .options(PbftOptions.DEFAULTS

@@ -1,6 +1,6 @@
 package dev.lockstep.catalog;
 
-import dev.lockstep.cli.Lockstep;
+import dev.lockstep.catalog.support.CatalogEntries;
 import dev.lockstep.network.Networks;
 import dev.lockstep.pbft.BatchingOptions;
 import dev.lockstep.pbft.PbftOptions;
@@ -23,7 +23,7 @@ public final class PbftUntuned implements CatalogEntry {
 
     /** Runs this experiment. Accepts the same arguments as {@code lockstep run}. */
     public static void main(String[] args) {
-        Lockstep.main(CatalogArguments.run("pbft-untuned", args));
+        CatalogEntries.runThisClass(args);
     }
 
     @Override
@@ -38,9 +38,7 @@ public final class PbftUntuned implements CatalogEntry {
 
     @Override
     public Scenario scenario() {
-        return Scenario.builder("pbft")
-                .name(name())
-                .description(ReleasedDescriptions.PBFT_UNTUNED)
+        return CatalogEntries.builder(this, "pbft")
                 .options(PbftOptions.DEFAULTS.withBatching(
                         BatchingOptions.DEFAULTS.withMaxRequests(1).withConcurrentBatches(1)))
                 .nodes(4)

@@ -1,6 +1,6 @@
 package dev.lockstep.catalog;
 
-import dev.lockstep.cli.Lockstep;
+import dev.lockstep.catalog.support.CatalogEntries;
 import dev.lockstep.fault.Faults;
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.pbft.ClientOptions;
@@ -25,7 +25,7 @@ public final class PbftViewChange implements CatalogEntry {
 
     /** Runs this experiment. Accepts the same arguments as {@code lockstep run}. */
     public static void main(String[] args) {
-        Lockstep.main(CatalogArguments.run("pbft-view-change", args));
+        CatalogEntries.runThisClass(args);
     }
 
     @Override
@@ -40,9 +40,7 @@ public final class PbftViewChange implements CatalogEntry {
 
     @Override
     public Scenario scenario() {
-        return Scenario.builder("pbft")
-                .name(name())
-                .description(ReleasedDescriptions.PBFT_VIEW_CHANGE)
+        return CatalogEntries.builder(this, "pbft")
                 .nodes(7)
                 .clients(3)
                 .options(PbftOptions.DEFAULTS

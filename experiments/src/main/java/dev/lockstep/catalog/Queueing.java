@@ -1,6 +1,6 @@
 package dev.lockstep.catalog;
 
-import dev.lockstep.cli.Lockstep;
+import dev.lockstep.catalog.support.CatalogEntries;
 import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.NumberFormats;
@@ -41,7 +41,7 @@ public final class Queueing implements CatalogEntry {
 
     /** Runs this experiment. Accepts the same arguments as {@code lockstep run}. */
     public static void main(String[] args) {
-        Lockstep.main(CatalogArguments.run("queueing", args));
+        CatalogEntries.runThisClass(args);
     }
 
     @Override
@@ -61,9 +61,7 @@ public final class Queueing implements CatalogEntry {
 
     @Override
     public Scenario scenario() {
-        return Scenario.builder("queue")
-                .name(name())
-                .description(ReleasedDescriptions.QUEUEING)
+        return CatalogEntries.builder(this, "queue")
                 .nodes(1)
                 .clients(10)
                 .network(Networks.mesh(Duration.ZERO))

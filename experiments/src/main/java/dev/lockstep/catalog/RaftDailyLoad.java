@@ -1,6 +1,7 @@
 package dev.lockstep.catalog;
 
-import dev.lockstep.cli.Lockstep;
+import dev.lockstep.catalog.support.CatalogEntries;
+import dev.lockstep.catalog.support.RaftSetup;
 import dev.lockstep.control.ControllerConfig;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.host.CostModel;
@@ -30,7 +31,7 @@ public final class RaftDailyLoad implements CatalogEntry {
 
     /** Runs this experiment. Accepts the same arguments as {@code lockstep run}. */
     public static void main(String[] args) {
-        Lockstep.main(CatalogArguments.run("raft-daily-load", args));
+        CatalogEntries.runThisClass(args);
     }
 
     @Override
@@ -52,9 +53,7 @@ public final class RaftDailyLoad implements CatalogEntry {
                     .until(THREE_HOURS.multipliedBy(i + 1L))
                     .withOperations(Workloads.uniformKeys(1_000).writesOnly()));
         }
-        return Scenario.builder("raft")
-                .name(name())
-                .description(description())
+        return CatalogEntries.builder(this, "raft")
                 .nodes(7)
                 .clients(4)
                 .options(RaftOptions.DEFAULTS.withInitialState(RaftSetup.ledBy(0)))

@@ -1,6 +1,6 @@
 package dev.lockstep.catalog;
 
-import dev.lockstep.cli.Lockstep;
+import dev.lockstep.catalog.support.CatalogEntries;
 import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.host.CostModel;
@@ -37,7 +37,7 @@ public final class RaftElection implements CatalogEntry {
 
     /** Runs this experiment. Accepts the same arguments as {@code lockstep run}. */
     public static void main(String[] args) {
-        Lockstep.main(CatalogArguments.run("raft-election", args));
+        CatalogEntries.runThisClass(args);
     }
 
     @Override
@@ -62,14 +62,12 @@ public final class RaftElection implements CatalogEntry {
 
     @Override
     public Scenario scenario() {
-        return published(name(), ReleasedDescriptions.RAFT_ELECTION);
+        return published(this);
     }
 
     /** Returns a scenario with the servers, network and disks of Figure 16. */
-    static Scenario published(String name, String description) {
-        return Scenario.builder("raft")
-                .name(name)
-                .description(description)
+    static Scenario published(CatalogEntry entry) {
+        return CatalogEntries.builder(entry, "raft")
                 .nodes(5)
                 .clients(0)
                 .options(RaftOptions.DEFAULTS

@@ -1,6 +1,7 @@
 package dev.lockstep.catalog;
 
-import dev.lockstep.cli.Lockstep;
+import dev.lockstep.catalog.support.CatalogEntries;
+import dev.lockstep.catalog.support.RaftSetup;
 import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.fault.FaultIntensity;
 import dev.lockstep.fault.Faults;
@@ -33,7 +34,7 @@ public final class RaftEverything implements CatalogEntry {
 
     /** Runs this experiment. Accepts the same arguments as {@code lockstep run}. */
     public static void main(String[] args) {
-        Lockstep.main(CatalogArguments.run("raft-everything", args));
+        CatalogEntries.runThisClass(args);
     }
 
     @Override
@@ -48,9 +49,7 @@ public final class RaftEverything implements CatalogEntry {
 
     @Override
     public Scenario scenario() {
-        return Scenario.builder("raft")
-                .name(name())
-                .description(ReleasedDescriptions.RAFT_EVERYTHING)
+        return CatalogEntries.builder(this, "raft")
                 .nodes(6)
                 .clients(3)
                 .options(options())

@@ -1,7 +1,7 @@
 package dev.lockstep.catalog;
 
 import dev.lockstep.catalog.Figure16Curve.Graph;
-import dev.lockstep.cli.Lockstep;
+import dev.lockstep.catalog.support.CatalogEntries;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.raft.RaftOptions;
@@ -45,7 +45,7 @@ public final class RaftFigure16 implements CatalogEntry {
 
     /** Runs this experiment. Accepts the same arguments as {@code lockstep run}. */
     public static void main(String[] args) {
-        Lockstep.main(CatalogArguments.run("raft-figure16", args));
+        CatalogEntries.runThisClass(args);
     }
 
     @Override
@@ -70,7 +70,7 @@ public final class RaftFigure16 implements CatalogEntry {
 
     @Override
     public Scenario scenario() {
-        return RaftElection.published(name(), ReleasedDescriptions.RAFT_FIGURE_16);
+        return RaftElection.published(this);
     }
 
     @Override

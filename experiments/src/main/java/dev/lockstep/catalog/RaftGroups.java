@@ -1,6 +1,6 @@
 package dev.lockstep.catalog;
 
-import dev.lockstep.cli.Lockstep;
+import dev.lockstep.catalog.support.CatalogEntries;
 import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.workload.Workloads;
@@ -20,7 +20,7 @@ public final class RaftGroups implements CatalogEntry {
 
     /** Runs this experiment. Accepts the same arguments as {@code lockstep run}. */
     public static void main(String[] args) {
-        Lockstep.main(CatalogArguments.run("raft-groups", args));
+        CatalogEntries.runThisClass(args);
     }
 
     @Override
@@ -35,9 +35,7 @@ public final class RaftGroups implements CatalogEntry {
 
     @Override
     public Scenario scenario() {
-        return Scenario.builder("raft")
-                .name(name())
-                .description(ReleasedDescriptions.RAFT_GROUPS)
+        return CatalogEntries.builder(this, "raft")
                 .nodes(GROUPS * SERVERS)
                 .clients(GROUPS)
                 .groups(GROUPS)

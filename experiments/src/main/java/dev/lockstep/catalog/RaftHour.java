@@ -1,6 +1,6 @@
 package dev.lockstep.catalog;
 
-import dev.lockstep.cli.Lockstep;
+import dev.lockstep.catalog.support.CatalogEntries;
 import dev.lockstep.fault.Faults;
 import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.Scenario;
@@ -17,7 +17,7 @@ public final class RaftHour implements CatalogEntry {
 
     /** Runs this experiment. Accepts the same arguments as {@code lockstep run}. */
     public static void main(String[] args) {
-        Lockstep.main(CatalogArguments.run("raft-hour", args));
+        CatalogEntries.runThisClass(args);
     }
 
     @Override
@@ -32,9 +32,7 @@ public final class RaftHour implements CatalogEntry {
 
     @Override
     public Scenario scenario() {
-        return Scenario.builder("raft")
-                .name(name())
-                .description(description())
+        return CatalogEntries.builder(this, "raft")
                 .workload(Workloads.openLoop(500).startingAt(Duration.ofSeconds(5)))
                 .fault(Faults.at(Duration.ofMinutes(20)).leader().crash().lasting(Duration.ofSeconds(30)))
                 .fault(Faults.at(Duration.ofMinutes(40)).leader().isolate().lasting(Duration.ofSeconds(30)))

@@ -1,6 +1,6 @@
 package dev.lockstep.catalog;
 
-import dev.lockstep.cli.Lockstep;
+import dev.lockstep.catalog.support.CatalogEntries;
 import dev.lockstep.fault.Faults;
 import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.Scenario;
@@ -16,7 +16,7 @@ public final class RaftLarge implements CatalogEntry {
 
     /** Runs this experiment. Accepts the same arguments as {@code lockstep run}. */
     public static void main(String[] args) {
-        Lockstep.main(CatalogArguments.run("raft-large", args));
+        CatalogEntries.runThisClass(args);
     }
 
     @Override
@@ -31,9 +31,7 @@ public final class RaftLarge implements CatalogEntry {
 
     @Override
     public Scenario scenario() {
-        return Scenario.builder("raft")
-                .name(name())
-                .description(description())
+        return CatalogEntries.builder(this, "raft")
                 .nodes(1_001)
                 .workload(Workloads.openLoop(100).startingAt(Duration.ofSeconds(3)))
                 .fault(Faults.at(Duration.ofSeconds(10)).leader().crash().lasting(Duration.ofSeconds(5)))

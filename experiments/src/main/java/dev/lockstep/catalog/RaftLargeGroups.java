@@ -1,6 +1,6 @@
 package dev.lockstep.catalog;
 
-import dev.lockstep.cli.Lockstep;
+import dev.lockstep.catalog.support.CatalogEntries;
 import dev.lockstep.fault.Faults;
 import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.Scenario;
@@ -17,7 +17,7 @@ public final class RaftLargeGroups implements CatalogEntry {
 
     /** Runs this experiment. Accepts the same arguments as {@code lockstep run}. */
     public static void main(String[] args) {
-        Lockstep.main(CatalogArguments.run("raft-large-groups", args));
+        CatalogEntries.runThisClass(args);
     }
 
     @Override
@@ -32,9 +32,7 @@ public final class RaftLargeGroups implements CatalogEntry {
 
     @Override
     public Scenario scenario() {
-        return Scenario.builder("raft")
-                .name(name())
-                .description(description())
+        return CatalogEntries.builder(this, "raft")
                 .nodes(5_000)
                 .clients(1_000)
                 .groups(1_000)

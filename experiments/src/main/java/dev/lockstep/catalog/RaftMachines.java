@@ -1,6 +1,6 @@
 package dev.lockstep.catalog;
 
-import dev.lockstep.cli.Lockstep;
+import dev.lockstep.catalog.support.CatalogEntries;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.fault.Faults;
 import dev.lockstep.scenario.CatalogEntry;
@@ -23,7 +23,7 @@ public final class RaftMachines implements CatalogEntry {
 
     /** Runs this experiment. Accepts the same arguments as {@code lockstep run}. */
     public static void main(String[] args) {
-        Lockstep.main(CatalogArguments.run("raft-machines", args));
+        CatalogEntries.runThisClass(args);
     }
 
     @Override
@@ -38,9 +38,7 @@ public final class RaftMachines implements CatalogEntry {
 
     @Override
     public Scenario scenario() {
-        return Scenario.builder("raft")
-                .name(name())
-                .description(description())
+        return CatalogEntries.builder(this, "raft")
                 .nodes(GROUPS * SERVERS)
                 .clients(GROUPS)
                 .groups(GROUPS)

@@ -1,6 +1,6 @@
 package dev.lockstep.catalog;
 
-import dev.lockstep.cli.Lockstep;
+import dev.lockstep.catalog.support.CatalogEntries;
 import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.workload.Workloads;
@@ -20,7 +20,7 @@ public final class RaftOnThreads implements CatalogEntry {
 
     /** Runs this experiment on real threads for 20 seconds. Accepts the same arguments as {@code lockstep real}. */
     public static void main(String[] args) {
-        Lockstep.main(CatalogArguments.real("raft-on-threads", args));
+        CatalogEntries.runThisClassOnThreads(args);
     }
 
     @Override
@@ -35,9 +35,7 @@ public final class RaftOnThreads implements CatalogEntry {
 
     @Override
     public Scenario scenario() {
-        return Scenario.builder("raft")
-                .name(name())
-                .description(ReleasedDescriptions.RAFT_ON_THREADS)
+        return CatalogEntries.builder(this, "raft")
                 .nodes(3)
                 .clients(4)
                 .workload(Workloads.closedLoop(16))

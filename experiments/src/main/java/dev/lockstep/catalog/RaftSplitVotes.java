@@ -2,7 +2,7 @@ package dev.lockstep.catalog;
 
 import dev.lockstep.catalog.ElectionSetup.Logs;
 import dev.lockstep.catalog.ElectionSetup.Start;
-import dev.lockstep.cli.Lockstep;
+import dev.lockstep.catalog.support.CatalogEntries;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.network.Networks;
 import dev.lockstep.raft.RaftOptions;
@@ -34,7 +34,7 @@ public final class RaftSplitVotes implements CatalogEntry {
 
     /** Runs this experiment. Accepts the same arguments as {@code lockstep run}. */
     public static void main(String[] args) {
-        Lockstep.main(CatalogArguments.run("raft-split-votes", args));
+        CatalogEntries.runThisClass(args);
     }
 
     @Override
@@ -54,9 +54,7 @@ public final class RaftSplitVotes implements CatalogEntry {
 
     @Override
     public Scenario scenario() {
-        return RaftElection.published(name(), ReleasedDescriptions.RAFT_SPLIT_VOTES).toBuilder()
-                .disk(Disk.instant())
-                .build();
+        return RaftElection.published(this).toBuilder().disk(Disk.instant()).build();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.lockstep.catalog;
 
-import dev.lockstep.cli.Lockstep;
+import dev.lockstep.catalog.support.CatalogEntries;
+import dev.lockstep.catalog.support.RaftSetup;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.network.Bandwidth;
 import dev.lockstep.network.Networks;
@@ -39,7 +40,7 @@ public final class RaftThroughput implements CatalogEntry {
 
     /** Runs this experiment. Accepts the same arguments as {@code lockstep run}. */
     public static void main(String[] args) {
-        Lockstep.main(CatalogArguments.run("raft-throughput", args));
+        CatalogEntries.runThisClass(args);
     }
 
     @Override
@@ -59,9 +60,7 @@ public final class RaftThroughput implements CatalogEntry {
 
     @Override
     public Scenario scenario() {
-        return Scenario.builder("raft")
-                .name(name())
-                .description(ReleasedDescriptions.RAFT_THROUGHPUT)
+        return CatalogEntries.builder(this, "raft")
                 .nodes(3)
                 .clients(4)
                 .options(RaftSetup.withMaxBatchEntries(1)

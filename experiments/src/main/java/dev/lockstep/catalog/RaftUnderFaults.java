@@ -1,6 +1,7 @@
 package dev.lockstep.catalog;
 
-import dev.lockstep.cli.Lockstep;
+import dev.lockstep.catalog.support.CatalogEntries;
+import dev.lockstep.catalog.support.RaftSetup;
 import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.fault.Faults;
 import dev.lockstep.network.Networks;
@@ -25,7 +26,7 @@ public final class RaftUnderFaults implements CatalogEntry {
 
     /** Runs this experiment. Accepts the same arguments as {@code lockstep run}. */
     public static void main(String[] args) {
-        Lockstep.main(CatalogArguments.run("raft-under-faults", args));
+        CatalogEntries.runThisClass(args);
     }
 
     @Override
@@ -40,9 +41,7 @@ public final class RaftUnderFaults implements CatalogEntry {
 
     @Override
     public Scenario scenario() {
-        return Scenario.builder("raft")
-                .name(name())
-                .description(ReleasedDescriptions.RAFT_UNDER_FAULTS)
+        return CatalogEntries.builder(this, "raft")
                 .nodes(5)
                 .clients(3)
                 .options(RaftSetup.stressed())

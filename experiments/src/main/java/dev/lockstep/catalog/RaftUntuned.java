@@ -1,6 +1,7 @@
 package dev.lockstep.catalog;
 
-import dev.lockstep.cli.Lockstep;
+import dev.lockstep.catalog.support.CatalogEntries;
+import dev.lockstep.catalog.support.RaftSetup;
 import dev.lockstep.network.Networks;
 import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.Scenario;
@@ -20,7 +21,7 @@ public final class RaftUntuned implements CatalogEntry {
 
     /** Runs this experiment. Accepts the same arguments as {@code lockstep run}. */
     public static void main(String[] args) {
-        Lockstep.main(CatalogArguments.run("raft-untuned", args));
+        CatalogEntries.runThisClass(args);
     }
 
     @Override
@@ -35,9 +36,7 @@ public final class RaftUntuned implements CatalogEntry {
 
     @Override
     public Scenario scenario() {
-        return Scenario.builder("raft")
-                .name(name())
-                .description(ReleasedDescriptions.RAFT_UNTUNED)
+        return CatalogEntries.builder(this, "raft")
                 .options(RaftSetup.withMaxBatchEntries(1).withPipelineEntries(1))
                 .nodes(5)
                 .clients(5)

@@ -2,6 +2,7 @@ package dev.lockstep.catalog;
 
 import dev.lockstep.experiment.Experiment;
 import dev.lockstep.metric.Metrics;
+import dev.lockstep.scenario.Catalog;
 
 /**
  * Compares {@link RaftQuorums} with {@link PbftQuorums} as the cluster grows, in runs that are paired by seed.
@@ -14,8 +15,8 @@ public final class RaftVersusPbft {
 
     /** Prints the significant differences and writes {@code raft-versus-pbft.html}. */
     public static void main(String[] args) {
-        Experiment.of(new RaftQuorums().scenario())
-                .compareWith(new PbftQuorums().scenario())
+        Experiment.of(Catalog.named("raft-quorums").orElseThrow().scenario())
+                .compareWith(Catalog.named("pbft-quorums").orElseThrow().scenario())
                 .vary("nodes", 4, 7, 16)
                 .seeds(1, 5)
                 .measure(Metrics.LATENCY_P50, Metrics.MESSAGES_PER_OPERATION)

@@ -3,7 +3,7 @@ package dev.lockstep.catalog;
 import dev.lockstep.catalog.ElectionSetup.Logs;
 import dev.lockstep.catalog.ElectionSetup.Measured;
 import dev.lockstep.catalog.ElectionSetup.Start;
-import dev.lockstep.cli.Lockstep;
+import dev.lockstep.catalog.support.CatalogEntries;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.network.Networks;
 import dev.lockstep.raft.ElectionOptions;
@@ -37,7 +37,7 @@ public final class RaftWideArea implements CatalogEntry {
 
     /** Runs this experiment. Accepts the same arguments as {@code lockstep run}. */
     public static void main(String[] args) {
-        Lockstep.main(CatalogArguments.run("raft-wide-area", args));
+        CatalogEntries.runThisClass(args);
     }
 
     @Override
@@ -62,7 +62,7 @@ public final class RaftWideArea implements CatalogEntry {
                 // the published values are for Raft without extensions
                 .withElections(ElectionOptions.PLAIN)
                 .withPersistence(Persistence.BLOCKING);
-        return RaftElection.published(name(), ReleasedDescriptions.RAFT_WIDE_AREA).toBuilder()
+        return RaftElection.published(this).toBuilder()
                 .options(options)
                 .network(Networks.mesh(Duration.ofMillis(30), Duration.ofMillis(40)))
                 .disk(Disk.instant())

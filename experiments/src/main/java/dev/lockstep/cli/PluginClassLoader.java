@@ -266,6 +266,7 @@ public final class PluginClassLoader extends URLClassLoader implements Probed {
     private boolean providesNamedClass() {
         return files().stream()
                         .anyMatch(location -> ClassFiles.anyRefersTo(Controller.class, location)
+                                || ClassFiles.anyRefersTo(CatalogEntry.class, location)
                                 || ClassFiles.anyRefersTo(LinkModel.class, location))
                 || files().stream()
                         .flatMap(main -> Stream.concat(Stream.of(main), ClassFiles.testClassesNextTo(main).stream()))

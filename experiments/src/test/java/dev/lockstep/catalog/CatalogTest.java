@@ -107,10 +107,10 @@ class CatalogTest {
 
     @ParameterizedTest
     @MethodSource("entries")
-    void theMainOfAnEntryNamesThatEntry(CatalogEntry entry) {
+    void theMainOfAnEntryRunsItsOwnClass(CatalogEntry entry) {
         assertThat(Path.of("src/main/java", entry.getClass().getName().replace('.', '/') + ".java"))
                 .content(StandardCharsets.UTF_8)
-                .containsPattern("Lockstep.main\\(CatalogArguments.(run|real)\\(\"" + entry.name() + "\", args\\)\\);");
+                .containsPattern("CatalogEntries.runThisClass(OnThreads)?\\(args\\);");
     }
 
     /** One entry for each form of {@code main} that the test above accepts. */

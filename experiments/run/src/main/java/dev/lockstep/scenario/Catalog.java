@@ -1,7 +1,9 @@
 package dev.lockstep.scenario;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.node.Internal;
+import java.lang.reflect.InvocationTargetException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -21,9 +23,46 @@ public final class Catalog {
         return all;
     }
 
-    /** Returns the experiment with this name, or empty if there is none. */
+    /** Returns the experiment with this name or, registered or not, this class name; empty if there is none. */
     public static Optional<CatalogEntry> named(String name) {
-        return all().stream().filter(entry -> entry.name().equals(name)).findFirst();
+        return all().stream()
+                .filter(entry -> entry.name().equals(name))
+                .findFirst()
+                .or(() -> ofClass(name));
+    }
+
+    /** Returns the name that selects an experiment class: its short name if it alone is registered with that, or else its class name. */
+    @Internal
+    public static String nameOf(Class<?> type) {
+        List<CatalogEntry> all = all();
+        return all.stream()
+                .filter(entry -> entry.getClass() == type)
+                .map(CatalogEntry::name)
+                .filter(name ->
+                        all.stream().filter(entry -> entry.name().equals(name)).count() == 1)
+                .findFirst()
+                .orElse(type.getName());
+    }
+
+    private static Optional<CatalogEntry> ofClass(String name) {
+        Class<?> type;
+        try {
+            type = Class.forName(name, false, Thread.currentThread().getContextClassLoader());
+        } catch (ClassNotFoundException | NoClassDefFoundError notAClass) {
+            return Optional.empty();
+        }
+        if (!CatalogEntry.class.isAssignableFrom(type)) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(
+                    type.asSubclass(CatalogEntry.class).getConstructor().newInstance());
+        } catch (InvocationTargetException | ExceptionInInitializerError e) {
+            throw new InvalidInputException("the experiment " + name + " threw " + e.getCause(), e);
+        } catch (ReflectiveOperationException e) {
+            throw new InvalidInputException(
+                    "scenario=" + name + " must be a public class with a public constructor without parameters", e);
+        }
     }
 
     /** Returns an entry for the default scenario of the protocol with this name, or empty if there is none. */

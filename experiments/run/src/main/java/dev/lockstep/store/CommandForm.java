@@ -26,6 +26,9 @@ public final class CommandForm {
     /** The system property that names the jar of a third-party protocol. */
     public static final String PROTOCOL_JAR = "protocol.jar";
 
+    /** The system property with the jar or directory of the experiment class that started this JVM. */
+    private static final String EXPERIMENT_LOCATION = "lockstep.experiment.location";
+
     private static final String PROGRAM = "lockstep";
     private static final String TEST_CLASSES = "test-classes";
     private static final Pattern PLAIN_IN_EXEC_ARGS = Pattern.compile("[\\w.,:;=+*/@%{}\\[\\]-]+");
@@ -57,6 +60,12 @@ public final class CommandForm {
         this.start = start;
     }
 
+    /** Records the experiment class that started this JVM, so that printed commands can load it. */
+    public static void startedBy(Class<?> experiment) {
+        System.setProperty(
+                EXPERIMENT_LOCATION, Installation.locationOf(experiment).toString());
+    }
+
     /** Returns the form that matches how this JVM was started. */
     public static CommandForm current() {
         return of(Installation.current(), System.getProperties());
@@ -76,6 +85,13 @@ public final class CommandForm {
             List<String> words = maven(checkout.get(), List.of("-pl", "experiments", "-am"), installation, system);
             repeat(PROTOCOL_JAR, system, words);
             return new CommandForm(Kind.CHECKOUT_MAVEN, words);
+        }
+        String experiment = system.getProperty(EXPERIMENT_LOCATION);
+        if (checkout.isPresent()
+                && experiment != null
+                && !installation.commandLine().equals(Optional.of(Path.of(experiment)))) {
+            // the checkout's launcher would not find the class
+            return withClassPath(installation);
         }
         List<Path> userCode = installation.classPath().stream()
                 .filter(entry -> checkout.isEmpty() || (!entry.startsWith(checkout.get()) && hasProtocol(entry)))

@@ -1,4 +1,4 @@
-package dev.lockstep.catalog;
+package dev.lockstep.catalog.support;
 
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,4 +1,4 @@
-package dev.lockstep.catalog;
+package dev.lockstep.catalog.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

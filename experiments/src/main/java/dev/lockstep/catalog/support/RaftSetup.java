@@ -1,5 +1,6 @@
-package dev.lockstep.catalog;
+package dev.lockstep.catalog.support;
 
+import dev.lockstep.node.Internal;
 import dev.lockstep.raft.InitialState;
 import dev.lockstep.raft.RaftOptions;
 import dev.lockstep.raft.ReplicationOptions;
@@ -8,12 +9,13 @@ import java.time.Duration;
 import java.util.List;
 
 /** Raft options that several experiments share. */
-final class RaftSetup {
+@Internal
+public final class RaftSetup {
 
     private RaftSetup() {}
 
     /** Returns the default options with the given limit on entries per AppendEntries. */
-    static RaftOptions withMaxBatchEntries(int entries) {
+    public static RaftOptions withMaxBatchEntries(int entries) {
         ReplicationOptions defaults = ReplicationOptions.DEFAULTS;
         return RaftOptions.DEFAULTS.withBatches(defaults.batchDelay(), entries, defaults.maxBatchBytes());
     }
@@ -21,7 +23,7 @@ final class RaftSetup {
     /**
      * Returns an initial state in which the given server leads term 1, so that no election precedes the measurement.
      */
-    static InitialState ledBy(int leader) {
+    public static InitialState ledBy(int leader) {
         List<Integer> equalLogs = List.of();
         return new InitialState(1, leader, equalLogs);
     }
@@ -30,7 +32,7 @@ final class RaftSetup {
      * Returns options that exercise rare code paths. Batches are small because otherwise a leader's first entry would
      * always travel with the older ones, and the commit rule of §5.4.2 would never be tested.
      */
-    static RaftOptions stressed() {
+    public static RaftOptions stressed() {
         return withMaxBatchEntries(4)
                 .withTimeouts(Duration.ofMillis(300), Duration.ofMillis(600), Duration.ofMillis(60))
                 .withSnapshots(frequentSnapshots());
