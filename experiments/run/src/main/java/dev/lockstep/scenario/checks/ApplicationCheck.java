@@ -143,8 +143,9 @@ final class ApplicationCheck implements Invariant {
         Optional<String> typo = check.requiredEvents().isEmpty() ? misspelling(mentioned.names()) : Optional.empty();
         return typo.isEmpty() && count > 0
                 ? Examined.of(count, "events")
-                : Examined.nothing(typo.orElse("there was no event that its class names" + occurred() + ";")
-                        + " implement requiredEvents() to state which events it needs");
+                : Examined.nothing(
+                        typo.orElse("there was no event that its class names" + occurred() + ";")
+                                + " implement requiredEvents() to state which events it needs, or extend ForbiddenEvent if it only forbids one");
     }
 
     /** One misspelled name can disable an invariant although its other events occur. */

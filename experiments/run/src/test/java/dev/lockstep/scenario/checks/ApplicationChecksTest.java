@@ -12,6 +12,7 @@ import dev.lockstep.protocol.Cluster;
 import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.Checks;
+import dev.lockstep.scenario.ForbiddenEvent;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.RunResult;
@@ -298,6 +299,32 @@ class ApplicationChecksTest {
                 throw violation("only node 0 ticks");
             }
         }
+    }
+
+    static final class NoTick extends ForbiddenEvent {
+        NoTick() {
+            super("no-tick", ScriptedApplication.Tick.class);
+        }
+    }
+
+    static final class NoOverdraft extends ForbiddenEvent {
+        NoOverdraft() {
+            super("no-overdraft", "overdrawn");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            NoOverdraft | 1s 0 paid | PASSED |
+            NoOverdraft | 1s 0 paid; 2s 1 overdrawn | FAILED | node 1 emitted
+            NoOverdraft | 1s 0 paid; 2s 1 overdrawm | UNDECIDED | did you mean overdrawm?
+            NoOverdraft | 1s 0 tick | UNDECIDED | the application emitted no events
+            NoTick | 1s 0 tick | FAILED | node 0 emitted
+            NoTick | 1s 0 paid | UNDECIDED | no event from the package of
+            """)
+    void forbiddingAnEventPassesOnlyIfItsSourceEmitsOthers(
+            String type, String script, CheckStatus status, @Nullable String reason) {
+        assertVerdict(scenario("custom: [" + PREFIX + type + "]", script), status, reason);
     }
 
     abstract static class Unfinished implements Invariant {}
