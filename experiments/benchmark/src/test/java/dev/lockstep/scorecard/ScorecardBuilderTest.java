@@ -49,7 +49,10 @@ class ScorecardBuilderTest {
                 .containsExactly(PbftOptions.DEFAULTS, environment.options());
         assertThat(plan.rate()).isEqualTo(70);
         assertThat(plan.schedule().faultLength()).isEqualTo(Duration.ofSeconds(5 * 6));
-        assertThat(plan.notes()).containsExactly("the scorecard does not use the scenario's faults");
+        assertThat(plan.notes())
+                .containsExactly(
+                        "the scorecard does not use the scenario's faults",
+                        "pbft runs without these settings of another protocol: options.electionTimeoutMin, options.electionTimeoutMax");
     }
 
     @Test

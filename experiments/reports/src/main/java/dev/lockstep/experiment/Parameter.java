@@ -3,13 +3,11 @@ package dev.lockstep.experiment;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.scenario.ScenarioBuilder;
+import dev.lockstep.scenario.syntax.FieldAssignment;
 import dev.lockstep.sweep.Axis;
 import dev.lockstep.sweep.ComputedAxis;
 import dev.lockstep.sweep.Redaction;
 import dev.lockstep.sweep.SweepParameter;
-import java.math.BigDecimal;
-import java.time.Duration;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -110,18 +108,7 @@ record Parameter(Axis axis, @Nullable ComputedAxis computed, Map<String, String>
 
     /** Formats a value in {@code --set} syntax. Equal numbers format identically, whatever their type. */
     static String text(@Nullable Object value) {
-        if (value instanceof Number number && Double.isFinite(number.doubleValue())) {
-            return new BigDecimal(number.toString()).stripTrailingZeros().toPlainString();
-        }
-        if (value instanceof Record
-                || value instanceof Duration
-                || value instanceof Enum<?>
-                || value instanceof Collection<?>
-                || value instanceof Map<?, ?>
-                || (value != null && value.getClass().isArray())) {
-            return treeText(LockstepMapper.json().toTree(value));
-        }
-        return String.valueOf(value);
+        return FieldAssignment.textOf(value);
     }
 
     String name() {

@@ -107,10 +107,15 @@ public final class Protocols {
     static List<Protocol<?>> byName(Iterable<Protocol> protocols) {
         SortedMap<String, Protocol<?>> byName = new TreeMap<>();
         for (Protocol<?> protocol : protocols) {
-            Protocol<?> other = byName.put(protocol.name(), protocol);
+            // a lookup ignores case and dashes, so it could not tell such names apart
+            String name = byName.keySet().stream()
+                    .filter(known -> Suggestions.isSameName(known, protocol.name()))
+                    .findFirst()
+                    .orElse(protocol.name());
+            Protocol<?> other = byName.put(name, protocol);
             if (yieldsToPlugIns(protocol) && other != null) {
                 // a plug-in named "gossip" or "server" may predate the built-in protocol, so it takes precedence
-                byName.put(other.name(), other);
+                byName.put(name, other);
             } else if (other != null && !yieldsToPlugIns(other)) {
                 throw new InvalidInputException(
                         "protocol=" + protocol.name() + " must be the name of one protocol, but "

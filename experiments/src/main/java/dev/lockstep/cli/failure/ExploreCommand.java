@@ -258,7 +258,8 @@ public final class ExploreCommand extends Subcommand {
                 String known = protocol.get().name();
                 Scenario usual = isExhaustive ? StartingPoint.small(known) : StartingPoint.of(known);
                 ScenarioTree tree = HuntFile.resumedTree(out, ScenarioTree.of(usual), assignments);
-                return new Source(tree.with(assignments).bind(), new Pins(assignments));
+                Scenario assigned = tree.with(assignments).bind();
+                return new Source(assigned, Pins.of(tree, assigned, assignments));
             }
             if (Catalog.named(name).isEmpty() && !name.contains(".") && !Files.exists(Path.of(name))) {
                 throw ScenarioSource.notFound(
@@ -269,7 +270,8 @@ public final class ExploreCommand extends Subcommand {
             Scenario changed = ScenarioSource.changed(entry, tree, assignments);
 
             boolean isFile = Catalog.named(name).isEmpty();
-            return new Source(changed, isFile ? Pins.ofFile(tree, changed, assignments) : new Pins(assignments));
+            return new Source(
+                    changed, isFile ? Pins.ofFile(tree, changed, assignments) : Pins.of(tree, changed, assignments));
         }
     }
 }

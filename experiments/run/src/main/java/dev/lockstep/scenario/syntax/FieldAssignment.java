@@ -7,7 +7,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.TextLimits;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An assignment to one field of a scenario tree, such as {@code network.loss=0.01} or {@code faults.0.crash.at=3s}.
@@ -27,6 +32,31 @@ public record FieldAssignment(List<String> path, JsonNode value, String text) {
     /** Returns a path with each index as error messages print it, such as {@code faults[0]}, turned into {@code faults.0}. */
     public static String dotted(String path) {
         return path.replaceAll("\\[(\\d+)]", ".$1");
+    }
+
+    /** Returns the assignment of a Java value. A string is read as YAML. */
+    public static FieldAssignment of(String path, @Nullable Object value) {
+        if (path.isBlank() || path.contains("=")) {
+            throw new InvalidInputException("path=" + path + " must not be blank or contain '='");
+        }
+        return parse(path + "=" + textOf(value));
+    }
+
+    /** Formats a Java value as an assignment has it. Equal numbers format identically, whatever their type. */
+    public static String textOf(@Nullable Object value) {
+        if (value instanceof Number number && Double.isFinite(number.doubleValue())) {
+            return new BigDecimal(number.toString()).stripTrailingZeros().toPlainString();
+        }
+        if (value instanceof Record
+                || value instanceof Duration
+                || value instanceof Enum<?>
+                || value instanceof Collection<?>
+                || value instanceof Map<?, ?>
+                || (value != null && value.getClass().isArray())) {
+            JsonNode tree = LockstepMapper.json().toTree(value);
+            return tree.isValueNode() ? tree.asText() : LockstepMapper.json().write(tree);
+        }
+        return String.valueOf(value);
     }
 
     public static FieldAssignment parse(String text) {

@@ -1,0 +1,77 @@
+package dev.lockstep.scenario;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.data.UnsetFields;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Tracks, by path, what the user has set for a protocol. A value alone does not show that, because it may equal the default.
+ *
+ * @param written the options that the scenario sets
+ * @param assigned the fields that were assigned since the scenario was read or built
+ * @param dropped the settings that a {@link ProtocolChange} has removed
+ */
+record SettingOrigin(List<String> written, List<String> assigned, List<String> dropped) {
+    static final SettingOrigin NONE = new SettingOrigin(List.of(), List.of(), List.of());
+
+    static SettingOrigin of(UnsetFields unset) {
+        return unset.origin(SettingOrigin.class).orElse(NONE);
+    }
+
+    SettingOrigin assign(String path, JsonNode value) {
+        return new SettingOrigin(
+                outside(path, written), union(outside(path, assigned), leaves(path, value)), outside(path, dropped));
+    }
+
+    SettingOrigin drop(String path) {
+        return new SettingOrigin(outside(path, written), outside(path, assigned), union(dropped, Stream.of(path)));
+    }
+
+    /** Returns the origin in a bound scenario, which sets these options and the assigned ones. */
+    SettingOrigin bound(JsonNode options) {
+        Stream<String> more = Stream.concat(assigned.stream(), leaves(ScenarioTree.OPTIONS, options))
+                .filter(path -> path.startsWith(ScenarioTree.OPTIONS + "."));
+        return new SettingOrigin(union(written, more), List.of(), dropped);
+    }
+
+    boolean isAssigned(String path) {
+        return overlaps(path, assigned);
+    }
+
+    boolean isSet(String path) {
+        return isAssigned(path) || overlaps(path, written);
+    }
+
+    Optional<String> note(String protocol) {
+        return dropped.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        protocol + " runs without these settings of another protocol: " + String.join(", ", dropped));
+    }
+
+    /** Returns whether a path is that of a field, or of a part of it. */
+    static boolean isWithin(String path, String field) {
+        return path.equals(field) || path.startsWith(field + ".");
+    }
+
+    static boolean overlaps(String path, List<String> others) {
+        return others.stream().anyMatch(other -> isWithin(path, other) || isWithin(other, path));
+    }
+
+    private static List<String> outside(String field, List<String> paths) {
+        return paths.stream().filter(path -> !isWithin(path, field)).toList();
+    }
+
+    private static List<String> union(List<String> paths, Stream<String> more) {
+        return Stream.concat(paths.stream(), more).distinct().toList();
+    }
+
+    private static Stream<String> leaves(String path, JsonNode value) {
+        // an empty object of options sets none, but randomAdministration={} enables the defaults
+        return value.isObject() && isWithin(path, ScenarioTree.OPTIONS)
+                ? value.properties().stream().flatMap(field -> leaves(path + "." + field.getKey(), field.getValue()))
+                : Stream.of(path);
+    }
+}
