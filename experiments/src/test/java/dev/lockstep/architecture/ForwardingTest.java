@@ -134,6 +134,7 @@ class ForwardingTest {
                     "is a copy of a transmission, whose sender has gone on to others"),
             new Exemption("VirtualTimeSender\\..*", "remembers an earlier transmission, and does not stand in for it"),
             new Exemption("ModeledNetwork.(congestionControl|usesDatagrams) .*", "is the same for all lanes"),
+            new Exemption("ModelStage.1.(meanNanos|longestMeanNanos) .*", "exists to add the delay of the model"),
             new Exemption("ParallelTransports.onBreak .*", "is itself the listener of its parts"),
             new Exemption("ServerMessage.Heartbeat.kindName .*", "inherits the forwarding method of Envelope"),
             new Exemption(

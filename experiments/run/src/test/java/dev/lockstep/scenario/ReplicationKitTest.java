@@ -108,7 +108,7 @@ class ReplicationKitTest {
                                 "same-snapshots-everywhere",
                                 CheckStatus.NOT_RUN,
                                 0L,
-                                "",
+                                "snapshots",
                                 "no snapshot was taken or installed"));
     }
 
