@@ -77,9 +77,9 @@ mutants:
     fault: takes half of the voters for a majority
     known: model of Raft §5.2
     edits:
-      - in: raft/Configuration
-        replace: return counted.cardinality() > of.cardinality() / 2;
-        by: return 2 * counted.cardinality() >= of.cardinality() - 1;
+      - in: raft/Quorum
+        replace: return counted.cardinality() >= size(voters.cardinality());
+        by: return 2 * counted.cardinality() >= voters.cardinality() - 1;
   - name: vote-without-the-term-on-disk
     fault: writes its term to the disk only with a vote
     known: wenweihu86/raft-java issue 57
@@ -127,7 +127,7 @@ mutants:
     known: model of the dissertation, 6.2
     edits:
       - in: raft/QuorumCheck
-        replace: if (!server.configuration().isQuorum(leader.recentActive)) {
+        replace: if (!Quorum.REPLICATION.isMet(server.configuration(), leader.recentActive)) {
         by: if (leader.recentActive.isEmpty()) {
   - name: deposes-a-leader-that-is-heard
     fault: gives pre-votes and votes although it hears the leader
@@ -295,9 +295,9 @@ mutants:
     fault: a joint configuration elects with a majority of the old voters
     known: microsoft/CCF issue 3948
     edits:
-      - in: raft/Configuration
-        replace: return isMajority(servers, voters) && (!isJoint() || isMajority(servers, nextVoters));
-        by: return isMajority(servers, voters);
+      - in: raft/Quorum
+        replace: return isMet(configuration.voters(), servers) && (!configuration.isJoint() || isMet(configuration.nextVoters(), servers));
+        by: return isMet(configuration.voters(), servers);
   - name: one-majority-commits
     fault: a joint configuration commits with a majority of the old voters
     known: model of the dissertation, 4.3
@@ -463,5 +463,5 @@ mutants:
     known: model of a counter that is too narrow
     edits:
       - in: raft/ReplicaCounts
-        replace: this.majority = voters.cardinality() / 2 + 1;
-        by: this.majority = Math.min(4, voters.cardinality() / 2 + 1);
+        replace: this.majority = Quorum.REPLICATION.size(voters.cardinality());
+        by: this.majority = Math.min(4, Quorum.REPLICATION.size(voters.cardinality()));

@@ -1,5 +1,6 @@
 package dev.lockstep.raft;
 
+import dev.lockstep.node.ListView;
 import dev.lockstep.random.Mix;
 import java.util.Arrays;
 import java.util.List;
@@ -8,7 +9,7 @@ import java.util.List;
  * An immutable sequence of consecutive log entries, shared between messages and events. Taking a sub-slice copies
  * nothing.
  */
-public final class LogSlice {
+public final class LogSlice implements ListView {
 
     /** The empty slice. */
     public static final LogSlice EMPTY = new LogSlice(new LogEntry[0], 0, 0);
@@ -85,6 +86,7 @@ public final class LogSlice {
     }
 
     /** Returns the entries as an unmodifiable list. */
+    @Override
     public List<LogEntry> toList() {
         return List.of(Arrays.copyOfRange(entries, from, to));
     }

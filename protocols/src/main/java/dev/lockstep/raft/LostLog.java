@@ -106,7 +106,7 @@ final class LostLog {
         emptyPeers.set(from);
         if (server.isVoter(from)) {
             // Without a log, this server has only the initial configuration, which the sender may since have left.
-            if (server.log.lastIndex() > 0 || isMajorityEmpty()) {
+            if (server.log.lastIndex() > 0 || isQuorumEmpty()) {
                 context.send(from, new Admission(false));
             }
         } else if (server.role() instanceof Leader leader && leader.sendsTo(from)) {
@@ -116,14 +116,16 @@ final class LostLog {
     }
 
     /** Returns whether this server and the empty peers could elect a leader of their own, if all were admitted. */
-    private boolean isMajorityEmpty() {
-        int margin = 0;
+    private boolean isQuorumEmpty() {
+        int voters = 0;
+        int empty = 0;
         for (int peer = 0; peer < server.servers; peer++) {
             if (server.isVoter(peer)) {
-                margin += peer == server.id || emptyPeers.get(peer) ? 1 : -1;
+                voters++;
+                empty += peer == server.id || emptyPeers.get(peer) ? 1 : 0;
             }
         }
-        return margin > 0;
+        return empty >= Quorum.ELECTION.size(voters);
     }
 
     private void onAdmission(NodeContext context, int from, Admission admission) {

@@ -86,15 +86,15 @@ final class MembershipGuard {
                 && to.learners().stream().allMatch(from::isMember)) {
             return 0;
         }
-        return voters == 1 || options.reconfiguration() == Check.ALL_VOTERS ? voters : (voters + 1) / 2 + 1;
+        return voters == 1 || options.reconfiguration() == Check.ALL_VOTERS ? voters : Quorum.sizeOfBoth(voters + 1);
     }
 
     private long neededToRemove(Configuration from, Configuration to, long nowNanos) {
-        long remaining = from.voters().stream().filter(to::isVoter).count();
+        int remaining = (int) from.voters().stream().filter(to::isVoter).count();
         long connected = from.voters().stream()
                 .filter(voter -> !to.isVoter(voter) && !isDown(voter, nowNanos))
                 .count();
-        return connected == 0 ? 0 : connected + Math.min(remaining, remaining / 2 + 1);
+        return connected == 0 ? 0 : connected + Math.min(remaining, Quorum.sizeOfBoth(remaining));
     }
 
     private boolean isDown(int server, long nowNanos) {

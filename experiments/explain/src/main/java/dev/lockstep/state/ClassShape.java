@@ -4,11 +4,11 @@ import com.google.common.primitives.Primitives;
 import dev.lockstep.hosting.Hosting;
 import dev.lockstep.node.Derived;
 import dev.lockstep.node.KeyField;
+import dev.lockstep.node.ListView;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.Storage;
 import dev.lockstep.protocol.Value;
-import dev.lockstep.raft.LogSlice;
 import dev.lockstep.statemachine.ReplicatedMachine;
 import dev.lockstep.statemachine.SharedExecution;
 import java.lang.reflect.Array;
@@ -113,8 +113,8 @@ record ClassShape(
                     .mapToObj(index -> Array.get(object, index))
                     .iterator();
         }
-        if (object instanceof LogSlice slice) {
-            return slice.toList();
+        if (object instanceof ListView view) {
+            return view.toList();
         }
         return object instanceof Collection<?> items && !of(object).isGuest ? items : null;
     }

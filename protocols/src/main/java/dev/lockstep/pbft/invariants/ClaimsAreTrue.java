@@ -138,7 +138,7 @@ final class ClaimsAreTrue extends PbftInvariant {
         // a recovery may replace a faulty replica's message after it has been certified
         boolean mayBeReplaced =
                 faulty.wasFaulty(sender) && !options.recovery().period().isZero();
-        if (node == quorums.primary(view) && sender != node && !mayBeReplaced) {
+        if (node == RequiredPrimary.of(view, quorums.replicas()) && sender != node && !mayBeReplaced) {
             int possible = 0;
             for (int other = 0; other < quorums.replicas(); other++) {
                 possible += other == sender || known.get(other) || faulty.wasFaulty(other) ? 1 : 0;

@@ -115,7 +115,7 @@ final class NewViewIsProved extends PbftInvariant {
         }
         PrePrepare assigned = certificate.prePrepare();
         if (assigned.view() != claim.view()
-                || assigned.replica() != claim.view() % replicas
+                || assigned.replica() != RequiredPrimary.of(claim.view(), replicas)
                 || !isSigned(node, assigned, claim.sequence(), claim.digest())) {
             return false;
         }

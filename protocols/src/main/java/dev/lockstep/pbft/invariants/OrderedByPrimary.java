@@ -85,6 +85,6 @@ final class OrderedByPrimary extends PbftInvariant {
     }
 
     private int primary(long view) {
-        return (int) (view % replicas);
+        return RequiredPrimary.of(view, replicas);
     }
 }

@@ -90,7 +90,7 @@ public final class ParticipantsKeepUp implements Invariant {
         quietPeriods += Stream.of(participants).anyMatch(participant -> participant.executed > 0) ? 1 : 0;
         for (int replica = 0; replica < participants.length; replica++) {
             Participant participant = participants[replica];
-            Participant primary = participants[quorums.primary(participant.view)];
+            Participant primary = participants[RequiredPrimary.of(participant.view, quorums.replicas())];
             if (participates(replica, participant.view)
                     && participant.executed < primary.executed
                     && canCatchUp(participant, primary)) {
@@ -113,7 +113,8 @@ public final class ParticipantsKeepUp implements Invariant {
             helpers +=
                     participates(other, participant.view) && participants[other].executed >= primary.executed ? 1 : 0;
         }
-        return participates(quorums.primary(participant.view), participant.view) && helpers >= quorums.quorum() - 1;
+        return participates(RequiredPrimary.of(participant.view, quorums.replicas()), participant.view)
+                && helpers >= quorums.quorum() - 1;
     }
 
     private boolean participates(int replica, long view) {

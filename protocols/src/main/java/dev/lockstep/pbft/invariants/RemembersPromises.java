@@ -101,7 +101,7 @@ final class RemembersPromises extends PbftInvariant {
             for (Vote vote : evidence.votes(sequence)) {
                 // a primary's vote may be a choice in its new-view message, which it need not have accepted
                 boolean mayBeChoice = vote.kind() == MessageKind.PREPARE
-                        && vote.view() % quorums.replicas() == node
+                        && RequiredPrimary.of(vote.view(), quorums.replicas()) == node
                         && (vote.view() < log.view() || sequence <= log.lastChosen());
                 if (vote.replicas().get(node)
                         && !mayBeChoice

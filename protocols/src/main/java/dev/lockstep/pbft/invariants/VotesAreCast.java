@@ -66,7 +66,7 @@ final class VotesAreCast extends PbftInvariant {
                 require(node, certificate, support.prepared, "prepared");
             } else {
                 support.prepared.set(node);
-                support.accepted.set((int) (certificate.view() % replicas));
+                support.accepted.set(RequiredPrimary.of(certificate.view(), replicas));
                 require(node, certificate, support.accepted, "accepted");
             }
         }

@@ -114,7 +114,7 @@ public final class ActionsEnd implements Invariant {
         if (event instanceof RaftEvent.LogStored) {
             Configuration members = tracker.members();
             return members != null
-                    && !Majorities.isVoter(members, node)
+                    && !RequiredQuorums.isVoter(members, node)
                     && pending.values().stream().anyMatch(request -> request.waitsFor(node));
         }
         return event instanceof AdministrationEvent

@@ -70,9 +70,11 @@ final class ElectableServers extends RaftInvariant {
             End other = logs.end(voter);
             votes.set(
                     voter,
-                    other != null && !other.isAheadOf(end) && Majorities.isVoter(logs.configuration(server), voter));
+                    other != null
+                            && !other.isAheadOf(end)
+                            && RequiredQuorums.isVoter(logs.configuration(server), voter));
         }
-        if (Majorities.isQuorum(logs.configuration(server), votes)) {
+        if (RequiredQuorums.canElect(logs.configuration(server), votes)) {
             InvariantViolation violation = violation("server " + server + " lacks entry " + index
                             + " or one before it, committed in term " + term + ", but could be elected by " + votes
                             + ", a majority of its configuration " + logs.configuration(server))

@@ -26,7 +26,7 @@ final class ElectionQuorum extends RaftInvariant {
         } else if (event instanceof RaftEvent.LeaderElected elected) {
             BitSet own = votes.of(elected.term(), node);
             Configuration configuration = logs.configuration(node);
-            if (!Majorities.isQuorum(configuration, own) && !votes.isDiscarded(elected.term())) {
+            if (!RequiredQuorums.canElect(configuration, own) && !votes.isDiscarded(elected.term())) {
                 throw violation("server " + node + " became leader of term " + elected.term() + " with the votes of "
                                 + own + ": not a majority of " + configuration)
                         .rule("no-majority")

@@ -55,7 +55,7 @@ final class LeaderHasVote extends RaftInvariant {
             // The leader that commits a joint configuration stays until C_new is committed (dissertation 4.3).
             boolean isRemoved = logs.configurations(node).latestIndex() <= logs.commitIndex(node)
                     && !logs.configuration(node).isJoint()
-                    && !Majorities.isVoter(logs.configuration(node), node);
+                    && !RequiredQuorums.isVoter(logs.configuration(node), node);
             if (isRemoved && removedNanos[node] == NEVER) {
                 removedNanos[node] = nowNanos();
             }

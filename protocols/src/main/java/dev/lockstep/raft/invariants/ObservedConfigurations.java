@@ -46,7 +46,7 @@ final class ObservedConfigurations {
      */
     boolean mayVote(int server, long commitIndex) {
         return byIndex.tailMap(indexAsOf(commitIndex), true).values().stream()
-                .anyMatch(configuration -> Majorities.isVoter(configuration, server));
+                .anyMatch(configuration -> RequiredQuorums.isVoter(configuration, server));
     }
 
     void appended(long index, LogEntry entry) {

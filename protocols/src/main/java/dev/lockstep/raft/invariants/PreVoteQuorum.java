@@ -26,7 +26,7 @@ final class PreVoteQuorum extends RaftInvariant {
         } else if (event instanceof RaftEvent.RoleChanged changed
                 && changed.reason() == RoleChange.MAJORITY_OF_PRE_VOTES) {
             BitSet own = votes.of(changed.term(), node);
-            if (!Majorities.isQuorum(logs.configuration(node), own) && !votes.isDiscarded(changed.term())) {
+            if (!RequiredQuorums.canElect(logs.configuration(node), own) && !votes.isDiscarded(changed.term())) {
                 throw violation("server " + node + " started the election for term " + changed.term()
                                 + " with the pre-votes of " + own + ": not a majority of " + logs.configuration(node))
                         .rule("no-majority")

@@ -91,8 +91,8 @@ public final class RaftLiveness implements LivenessRule {
         for (int server : members.stream().toArray()) {
             Configuration configuration = tracker.configurationOf(server);
             // the outdated configuration of a removed server or a spare does not matter
-            boolean mayLead = leader == NOBODY || Majorities.isVoter(tracker.configurationOf(leader), server);
-            if (mayLead && !Majorities.isQuorum(configuration, members)) {
+            boolean mayLead = leader == NOBODY || RequiredQuorums.isVoter(tracker.configurationOf(leader), server);
+            if (mayLead && !RequiredQuorums.canElectAndCommit(configuration, members)) {
                 return "the core is no majority of the configuration " + configuration + " of server " + server;
             } else if (mayBeDisrupted(configuration, members)) {
                 return "without pre-votes or stickiness, a removed server may depose every leader";
@@ -135,7 +135,7 @@ public final class RaftLiveness implements LivenessRule {
         return !elections.preVote()
                 && !elections.stickiness()
                 && core.stream()
-                        .anyMatch(server -> !Majorities.isVoter(configuration, server)
-                                && Majorities.isVoter(tracker.configurationOf(server), server));
+                        .anyMatch(server -> !RequiredQuorums.isVoter(configuration, server)
+                                && RequiredQuorums.isVoter(tracker.configurationOf(server), server));
     }
 }

@@ -14,7 +14,7 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * A server can make progress with a majority of the latest configuration in its log (dissertation 4.1). A server with an
+ * A server can make progress with a quorum of the latest configuration in its log (dissertation 4.1). A server with an
  * outdated configuration cannot count on those whose logs are ahead of its own (§5.4.1).
  */
 @Internal
@@ -51,13 +51,13 @@ public final class RaftQuorumRule implements QuorumRule {
     @Override
     public boolean counts(int member, int leader) {
         Configuration configuration = tracker.configurationOf(leader);
-        return Majorities.isVoter(configuration, member)
+        return RequiredQuorums.isVoter(configuration, member)
                 && (leader == tracker.leader() || mayElect(member, leader, configuration));
     }
 
     /** A voter that is ahead of the candidate counts if it could lead the same configuration instead. */
     private boolean mayElect(int voter, int candidate, Configuration configuration) {
-        return Majorities.isVoter(configuration, candidate)
+        return RequiredQuorums.isVoter(configuration, candidate)
                 && logs.counts(voter, candidate)
                 && (!logs.isAhead(voter, candidate) || configuration.equals(tracker.configurationOf(voter)));
     }
@@ -68,12 +68,15 @@ public final class RaftQuorumRule implements QuorumRule {
         Configuration configuration = tracker.configurationOf(leader);
         if (count == servers && !hasWitnesses) {
             return true;
-        } else if (2 * count <= configuration.voters().cardinality()) {
+        } else if (count
+                < RequiredQuorums.replicationSize(configuration.voters().cardinality())) {
             return false;
         }
         BitSet supporters = new BitSet();
         connected.stream().filter(member -> counts(member, leader)).forEach(supporters::set);
-        return Majorities.isQuorum(configuration, supporters);
+        return leader == tracker.leader()
+                ? RequiredQuorums.canCommit(configuration, supporters)
+                : RequiredQuorums.canElectAndCommit(configuration, supporters);
     }
 
     @Override

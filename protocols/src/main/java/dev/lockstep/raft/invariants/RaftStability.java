@@ -165,7 +165,7 @@ public final class RaftStability implements Invariant {
         following.set(node);
         // without stickiness, a removed server may depose leaders (dissertation 4.2.3)
         isEstablished = !members.isJoint()
-                && Majorities.isVoter(members, tracker.leader())
+                && RequiredQuorums.isVoter(members, tracker.leader())
                 && (options.elections().stickiness() || members.voters().cardinality() == servers)
                 && IntStream.range(0, servers).filter(members::isMember).allMatch(following::get);
         periods += isEstablished ? 1 : 0;

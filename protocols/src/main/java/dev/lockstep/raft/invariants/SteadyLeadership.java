@@ -92,7 +92,7 @@ public final class SteadyLeadership implements Invariant {
         if (members == null || (!stickiness && members.voters().cardinality() < servers)) {
             return;
         }
-        if (changed.to() != RoleName.FOLLOWER && Majorities.isVoter(members, node)) {
+        if (changed.to() != RoleName.FOLLOWER && RequiredQuorums.isVoter(members, node)) {
             throw violation("server " + node + " became " + changed.to() + " in term " + changed.term()
                             + " though server " + tracker.leader() + " leads" + quiet())
                     .rule("needless-election")

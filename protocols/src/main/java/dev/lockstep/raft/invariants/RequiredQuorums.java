@@ -1,0 +1,56 @@
+package dev.lockstep.raft.invariants;
+
+import dev.lockstep.raft.Configuration;
+import java.util.BitSet;
+
+/**
+ * The quorums that the invariants require. They duplicate {@link dev.lockstep.raft.Quorum} on purpose: a checker must
+ * not rely on the code it checks. A joint configuration needs a quorum of both sets of voters.
+ */
+final class RequiredQuorums {
+
+    private RequiredQuorums() {}
+
+    static int electionSize(int voters) {
+        return voters / 2 + 1;
+    }
+
+    static int replicationSize(int voters) {
+        return voters / 2 + 1;
+    }
+
+    static boolean canElect(Configuration configuration, BitSet servers) {
+        return canElect(configuration.voters(), servers)
+                && (configuration.nextVoters().isEmpty() || canElect(configuration.nextVoters(), servers));
+    }
+
+    private static boolean canElect(BitSet voters, BitSet servers) {
+        return count(voters, servers) >= electionSize(voters.cardinality());
+    }
+
+    static boolean canCommit(Configuration configuration, BitSet servers) {
+        return canCommit(configuration.voters(), servers)
+                && (configuration.nextVoters().isEmpty() || canCommit(configuration.nextVoters(), servers));
+    }
+
+    private static boolean canCommit(BitSet voters, BitSet servers) {
+        return count(voters, servers) >= replicationSize(voters.cardinality());
+    }
+
+    static boolean canElectAndCommit(Configuration configuration, BitSet servers) {
+        return canElect(configuration, servers) && canCommit(configuration, servers);
+    }
+
+    /** Returns whether a server is in either set of voters. */
+    static boolean isVoter(Configuration configuration, int server) {
+        return configuration.voters().get(server) || configuration.nextVoters().get(server);
+    }
+
+    private static int count(BitSet voters, BitSet servers) {
+        int count = 0;
+        for (int voter = voters.nextSetBit(0); voter >= 0; voter = voters.nextSetBit(voter + 1)) {
+            count += servers.get(voter) ? 1 : 0;
+        }
+        return count;
+    }
+}
