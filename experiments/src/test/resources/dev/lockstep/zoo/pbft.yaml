@@ -47,6 +47,13 @@ mutants:
       - in: pbft/Quorums
         replace: return QuorumSizes.quorum(replicas, faulty);
         by: return 2 * faulty() + 1;
+  - name: primary-among-the-first-f
+    fault: rotates the primary among f replicas, which may all be faulty
+    known: model of OSDI'99 §4
+    edits:
+      - in: pbft/Quorums
+        replace: return (int) (view % replicas);
+        by: return (int) (view % faulty);
   - name: prepares-of-anything
     fault: counts prepares of other batches
     known: model of OSDI'99 §4.2

@@ -36,6 +36,7 @@ public final class PbftStability implements Invariant {
 
     private final PbftOptions options;
     private final int replicas;
+    private final int primary;
     private final long boundNanos;
     private final long[] executed;
     private final long[] stable;
@@ -64,6 +65,7 @@ public final class PbftStability implements Invariant {
     private PbftStability(PbftOptions options, int replicas, Duration bound) {
         this.options = options;
         this.replicas = replicas;
+        primary = RequiredPrimary.of(0, replicas);
         boundNanos = bound.toNanos();
         congestedNanos = -boundNanos;
         executed = new long[replicas];
@@ -140,9 +142,8 @@ public final class PbftStability implements Invariant {
         } else {
             return false;
         }
-        // replica 0 is the primary of view 0
-        isCongested = assigned - executed[0] >= options.batching().concurrentBatches()
-                || assigned - stable[0] >= options.log().watermarkDistance()
+        isCongested = assigned - executed[primary] >= options.batching().concurrentBatches()
+                || assigned - stable[primary] >= options.log().watermarkDistance()
                 || lowest(executed) < atRisk;
         return true;
     }
