@@ -1,6 +1,7 @@
 package dev.lockstep.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.cli.ScenarioSource;
 import dev.lockstep.scenario.ScenarioSchema;
@@ -9,6 +10,28 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ScenarioFormTest {
+
+    @Test
+    void aRequestCannotNameAScenarioByItsClass() {
+        assertThatThrownBy(() -> ScenarioForm.check(
+                        new ScenarioForm.RunRequest("dev.lockstep.catalog.RaftQuorums", Map.of(), null, null)))
+                .hasMessageContaining("is unknown");
+    }
+
+    @Test
+    void aLinkModelComesOnlyFromTheClassPathOfTheServer() {
+        assertThat(modelError("{type: org.example.Orbit}")).contains("must be a class on the class path");
+        assertThat(modelError("{type: ../Orbit.class}")).contains("must be a class on the class path");
+        assertThat(modelError("{type: org.example.Orbit, classPath: [..]}")).contains("classPath");
+        assertThat(modelError("{type: java.lang.String}")).contains("must implement");
+    }
+
+    private static String modelError(String model) {
+        return ScenarioForm.check(new ScenarioForm.RunRequest("raft", Map.of("network.model", model), null, null))
+                .mistakes()
+                .get(0)
+                .message();
+    }
 
     @Test
     void enumsAndBooleansHaveChoicesAtAnyDepth() {

@@ -1,7 +1,6 @@
 package dev.lockstep.stranger;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.cli.Lockstep;
 import dev.lockstep.data.LockstepMapper;
@@ -72,11 +71,14 @@ class UnchangedCopyTest {
     }
 
     @Test
-    void aNameThatDiffersOnlyInCaseIsRejected() {
+    void aNameThatDiffersOnlyInCaseSelectsItsOwnProtocol() {
         Copy copy = ProtocolCopies.variant(
                 "rumor", "upper-rumor", new Edit("RumorProtocol.java", "\"upper-rumor\"", "\"Rumor\""));
 
-        assertThatThrownBy(() -> copy.call(Protocols::all)).hasMessageContaining("must be the name of one protocol");
+        for (String name : List.of("rumor", "Rumor")) {
+            String selected = copy.call(() -> Protocols.named(name).name());
+            assertThat(selected).isEqualTo(name);
+        }
     }
 
     private void assertSameRuns(String yaml) throws IOException {

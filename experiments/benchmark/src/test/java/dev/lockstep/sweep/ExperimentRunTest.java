@@ -46,6 +46,17 @@ class ExperimentRunTest {
                 .endsWith("(with experiment.replicas=1000)");
     }
 
+    @Test
+    void theSweepOfAnEarlierReleaseKeepsTheShortNameOfAnUnregisteredExperiment() {
+        CatalogEntry entry = new Replicas();
+        Sweep resumed = Sweep.of(ScenarioTree.of(entry.scenario()).asOfRelease(7))
+                .experiment(entry)
+                .axis("experiment.replicas", "3");
+
+        assertThat(resumed.plan().choice().experiment()).isEqualTo("replicas");
+        assertThat(sweep("3").plan().choice().experiment()).isEqualTo(Replicas.class.getName());
+    }
+
     private static List<String> problems(String... values) {
         return catchThrowableOfType(
                         InvalidSweepException.class, () -> sweep(values).plan())

@@ -245,7 +245,10 @@ final class ScenarioForm {
     }
 
     private static CatalogEntry entry(String name) {
-        return Catalog.named(name)
+        // a request may select only what the page lists, not any class by its name
+        return Catalog.all().stream()
+                .filter(entry -> entry.name().equals(name))
+                .findFirst()
                 .or(() -> Catalog.ofProtocol(name))
                 .orElseThrow(() -> new HttpStatusException(404, "scenario=" + name + " is unknown"));
     }

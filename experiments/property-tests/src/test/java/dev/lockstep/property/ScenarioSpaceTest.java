@@ -124,6 +124,29 @@ class ScenarioSpaceTest {
         assertThat(Simulations.check(scenarios.get(0), 1).undecided()).isEmpty();
     }
 
+    @Simulated(
+            protocol = "anti-entropy",
+            set = {"options.period=70ms", "protocol=gossip"})
+    private static final class WithOtherProtocol {}
+
+    @Test
+    void aChangeOfProtocolKeepsAnOptionThatWasSetBeforeIt() {
+        assertThat(sample(WithOtherProtocol.class, 3)).hasSize(3).allSatisfy(scenario -> {
+            assertThat(scenario.protocol()).isEqualTo("gossip");
+            assertThat(scenario.toYaml()).containsPattern("period: .?70ms");
+        });
+    }
+
+    @Simulated(protocol = "raft", set = "preset=etcd")
+    private static final class WithPreset {}
+
+    @Test
+    void theOptionsOfAPresetAreNotGenerated() {
+        assertThat(sample(WithPreset.class, 8))
+                .hasSize(8)
+                .allSatisfy(scenario -> assertThat(scenario.toYaml()).contains("SERIAL", "FOLLOWER_READ_INDEX"));
+    }
+
     @Test
     void livenessRejectsAFixedDuration() {
         assertThatThrownBy(() -> sample(LiveWithFixedEnd.class, 1))

@@ -11,6 +11,7 @@ import dev.lockstep.protocol.Protocol;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.SortedMap;
@@ -51,18 +52,16 @@ public final class Protocols {
             if (known != null) {
                 return known.get();
             }
-            for (Protocol<?> protocol : protocols()) {
-                if (Suggestions.isSameName(protocol.name(), name)) {
-                    var ofClass = all.stream()
-                            .filter(provider -> provider.type().isInstance(protocol))
-                            .toList();
-                    if (ofClass.size() == 1 && protocol.name().equals(name)) {
-                        byName.put(name, ofClass.get(0));
-                    }
-                    return protocol;
-                }
+            Protocol<?> protocol = find(protocols(), name)
+                    .orElseThrow(
+                            () -> new IllegalArgumentException("protocol=" + name + " must be one of: " + names()));
+            var ofClass = all.stream()
+                    .filter(provider -> provider.type().isInstance(protocol))
+                    .toList();
+            if (ofClass.size() == 1 && protocol.name().equals(name)) {
+                byName.put(name, ofClass.get(0));
             }
-            throw new IllegalArgumentException("protocol=" + name + " must be one of: " + names());
+            return protocol;
         }
     }
 
@@ -107,15 +106,10 @@ public final class Protocols {
     static List<Protocol<?>> byName(Iterable<Protocol> protocols) {
         SortedMap<String, Protocol<?>> byName = new TreeMap<>();
         for (Protocol<?> protocol : protocols) {
-            // a lookup ignores case and dashes, so it could not tell such names apart
-            String name = byName.keySet().stream()
-                    .filter(known -> Suggestions.isSameName(known, protocol.name()))
-                    .findFirst()
-                    .orElse(protocol.name());
-            Protocol<?> other = byName.put(name, protocol);
+            Protocol<?> other = byName.put(protocol.name(), protocol);
             if (yieldsToPlugIns(protocol) && other != null) {
                 // a plug-in named "gossip" or "server" may predate the built-in protocol, so it takes precedence
-                byName.put(name, other);
+                byName.put(other.name(), other);
             } else if (other != null && !yieldsToPlugIns(other)) {
                 throw new InvalidInputException(
                         "protocol=" + protocol.name() + " must be the name of one protocol, but "
@@ -124,6 +118,13 @@ public final class Protocols {
             }
         }
         return List.copyOf(byName.values());
+    }
+
+    /** Ignores case and dashes, but prefers the exact name, so that a plug-in {@code Raft} does not hide {@code raft}. */
+    static Optional<Protocol<?>> find(List<Protocol<?>> protocols, String name) {
+        return protocols.stream()
+                .filter(protocol -> Suggestions.isSameName(protocol.name(), name))
+                .reduce((first, next) -> next.name().equals(name) && !yieldsToPlugIns(next) ? next : first);
     }
 
     /** Recognizes gossip by its class name, because exploration loads its own copy of the class. */

@@ -29,6 +29,32 @@ class ProtocolChangeTest {
     }
 
     @Test
+    void anAssignedPresetReplacesDefaultsButNotWhatWasSet() {
+        assertThat(changed("protocol: raft", "preset=etcd", "rtt=10ms"))
+                .isEqualTo(Scenario.fromYaml("{preset: etcd, rtt: 10ms}"));
+        assertThat(changed("protocol: swim", "preset=memberlist-lan"))
+                .isEqualTo(Scenario.fromYaml("preset: memberlist-lan"));
+        assertThat(changed(
+                        "protocol: raft",
+                        "options.tickTimers=false",
+                        "network.retransmission.attempts=3",
+                        "preset=etcd"))
+                .isEqualTo(Scenario.fromYaml(
+                        "{preset: etcd, options: {tickTimers: false}, network: {retransmission: {attempts: 3}}}"));
+    }
+
+    @Test
+    void defaultsOverrideAnAssignedPresetInRevision7() {
+        ScenarioTree raft = ScenarioTree.of(Scenario.builder("raft").build());
+        String path = "options.persistence";
+
+        assertThat(raft.with(List.of("preset=etcd", "runtimeRevision=7")).valueOf(path))
+                .isEqualTo(raft.asOfRelease(7).with(List.of("preset=etcd")).valueOf(path))
+                .isEqualTo(raft.valueOf(path))
+                .isNotEqualTo(raft.with(List.of("preset=etcd")).valueOf(path));
+    }
+
+    @Test
     void aVariantGetsTheOptionsThatWereSetAndKeepsItsOtherDefaults() {
         Scenario gossip = changed("{protocol: anti-entropy, options: {period: 100ms}}", "protocol=gossip");
 

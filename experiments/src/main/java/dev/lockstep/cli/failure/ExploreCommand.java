@@ -255,7 +255,7 @@ public final class ExploreCommand extends Subcommand {
                     .filter(known -> Suggestions.isSameName(known.name(), name))
                     .findFirst();
             if (protocol.isPresent() && Catalog.named(name).isEmpty()) {
-                String known = protocol.get().name();
+                String known = Protocols.named(name).name();
                 Scenario usual = isExhaustive ? StartingPoint.small(known) : StartingPoint.of(known);
                 ScenarioTree tree = HuntFile.resumedTree(out, ScenarioTree.of(usual), assignments);
                 Scenario assigned = tree.with(assignments).bind();
