@@ -75,7 +75,7 @@ link-faults:
     congestionControl: CUBIC
     jitter: {extraDelay: {weibull: {scale: 1ms, shape: 2}}}
     bandwidth: {}
-  workload: {openLoop: {rate: {stairs: {from: 10, step: 10, steps: 3, every: 1s}}, operations: {valueSize: {exponential: {mean: 50B}}}}}
+  workload: {openLoop: {rate: {stairs: {from: 10, step: 10, steps: 3, every: 1s}}, gaps: {uniform: {min: 1ms, max: 9ms}}, operations: {valueSize: {exponential: {mean: 50B}}}}}
   faults:
     - partition: {at: 3s, lasts: 100ms, groups: [[0], [1, 2]]}
     - isolate: {node: follower, at: 3s, lasts: 200ms}

@@ -147,6 +147,17 @@ class ScenarioSpaceTest {
                 .allSatisfy(scenario -> assertThat(scenario.toYaml()).contains("SERIAL", "FOLLOWER_READ_INDEX"));
     }
 
+    @Simulated(protocol = "raft", set = "workload.openLoop.rate=7")
+    private static final class WithRate {}
+
+    @Test
+    void aFieldOfTheOpenLoopSelectsThatLoad() {
+        assertThat(sample(WithRate.class, 8))
+                .hasSize(8)
+                .allMatch(scenario -> scenario.workload().isOpen())
+                .anyMatch(scenario -> !scenario.faults().faults().isEmpty());
+    }
+
     @Test
     void livenessRejectsAFixedDuration() {
         assertThatThrownBy(() -> sample(LiveWithFixedEnd.class, 1))

@@ -77,8 +77,7 @@ final class GapSequence {
                 .toPlainString();
         return Math.abs(perSecond / unscaled - 1) <= RATE_TOLERANCE
                 ? Optional.empty()
-                : Optional.of(
-                        "the workload's gaps are scaled to its rate; to use them as written, set its rate to " + rate);
+                : Optional.of("the workload's gaps are scaled to its rate; as written, they give " + rate + " op/s");
     }
 
     /** Returns the mean, with negative samples counted as zero. */

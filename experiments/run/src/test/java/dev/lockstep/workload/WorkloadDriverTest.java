@@ -63,7 +63,7 @@ class WorkloadDriverTest {
                         .mapToLong(i ->
                                 Math.round((invocations.get(i).timeNanos - invocations.get(i - 1).timeNanos) / 1e3)))
                 .containsOnly(1_000L, 9_000L);
-        assertThat(load.notes(RUN)).singleElement().asString().endsWith("set its rate to 100");
+        assertThat(load.notes(RUN)).singleElement().asString().endsWith("they give 100 op/s");
         assertThat(load.withRate(Rate.steady(100)).notes(RUN)).isEmpty();
     }
 

@@ -1,7 +1,7 @@
 /**
  * What the built-in experiment classes share. They import it, so a copy of such a class compiles in a user's package.
  *
- * <p>{@link dev.lockstep.catalog.support.CatalogEntries} is for users; the other types are internal.
+ * <p>Its types are for users. Those marked as internal are not.
  */
 @NullMarked
 package dev.lockstep.catalog.support;

@@ -317,4 +317,17 @@ class GuidedStrategyTest {
     private static Strategy guided(CorpusStore store) {
         return new GuidedStrategy(new ClusterGenerator(BASE, Pins.NONE), EnumSet.of(RunFamily.LONG), store, null);
     }
+
+    @Test
+    void aPinnedFieldOfTheWorkloadLeavesEveryRunGenerated() {
+        Pins pins = new Pins(List.of("workload.openLoop.rate=7"));
+        Scenario base = ScenarioTree.of(StartingPoint.of("raft"))
+                .with(pins.assignments())
+                .bind();
+        var strategy = StrategyName.GUIDED.on(base, pins);
+        assertThat(LongStream.rangeClosed(1, 30).mapToObj(strategy::scenario))
+                .allMatch(run -> run.workload().isOpen())
+                .doesNotHaveDuplicates()
+                .doesNotContain(base);
+    }
 }
