@@ -17,6 +17,7 @@ final class ObserverNotifier {
     private final List<Observer> underTest;
 
     private long lastNanos;
+    private @Nullable Observer recorder;
     private @Nullable RuntimeException violation;
 
     ObserverNotifier(List<Observer> observers, List<Observer> underTest, @Nullable EventRecord record) {
@@ -30,12 +31,19 @@ final class ObserverNotifier {
         return Math.max(lastNanos, timeNanos);
     }
 
+    void recordTo(Observer target) {
+        recorder = target;
+    }
+
     /** Records an event and delivers it to the interested observers. */
     void publish(long timeNanos, int node, ProtocolEvent event) {
         long reportedNanos = timeFor(timeNanos);
         lastNanos = reportedNanos;
         if (record != null) {
             record.add(reportedNanos, node, event);
+        }
+        if (recorder != null) {
+            recorder.observe(reportedNanos, node, event);
         }
         for (Observer observer : audiences.of(event)) {
             try {

@@ -6,6 +6,7 @@ import dev.lockstep.host.DiskFate;
 import dev.lockstep.host.DiskModel;
 import dev.lockstep.host.Host;
 import dev.lockstep.host.HostAction;
+import dev.lockstep.host.Observer;
 import dev.lockstep.machine.MachineLimits;
 import dev.lockstep.machine.Traffic;
 import dev.lockstep.node.CpuWork;
@@ -47,6 +48,7 @@ public final class RealTimeHost implements Host, AutoCloseable {
     private final @Nullable Disks disks;
     private final MessageRouter router;
     private final Coordinator coordinator;
+    private final ObserverNotifier notifier;
     private final ResourceMeter meter;
     private final RunMonitor monitor;
     private final boolean deliversDirectly;
@@ -69,13 +71,9 @@ public final class RealTimeHost implements Host, AutoCloseable {
         meter = new ResourceMeter(threads, run.clock(), transport);
         monitor = new RunMonitor(builder, meter, run.clock(), run.syncTimes());
         router = new MessageRouter(builder.network, run, transport, handles, schedulers);
+        notifier = new ObserverNotifier(builder.observers, builder.underTest, record);
         coordinator = new Coordinator(
-                run,
-                schedule,
-                handles,
-                new ObserverNotifier(builder.observers, builder.underTest, record),
-                builder.restartAfterNanos,
-                monitor.probe(TurnProbe.COORDINATOR));
+                run, schedule, handles, notifier, builder.restartAfterNanos, monitor.probe(TurnProbe.COORDINATOR));
         heapProbe = builder.heapInspector == null
                 ? null
                 : new HeapProbe(builder, builder.heapInspector, run.termination(), handles, reader);
@@ -151,6 +149,12 @@ public final class RealTimeHost implements Host, AutoCloseable {
         if (failure != null) {
             throw failure.exception(run.seed(), run.hasViolations());
         }
+    }
+
+    /** Sets an observer that receives every event first. It must neither throw nor publish. Call this before the run. */
+    @Internal
+    public void recordTo(Observer recorder) {
+        notifier.recordTo(recorder);
     }
 
     /** Lets the run last at least until a time. Only an observer or an action may call this. */

@@ -2,6 +2,7 @@ package dev.lockstep.scenario;
 
 import dev.lockstep.measure.LatencySummary;
 import dev.lockstep.measure.OperationCounts;
+import dev.lockstep.measure.RunRecorder;
 import dev.lockstep.measure.WindowListener;
 import dev.lockstep.node.Internal;
 import dev.lockstep.realtime.ResourceSample;
@@ -113,6 +114,12 @@ public final class RealRun {
     @Internal
     public Supplier<LatencySummary> followLatency() {
         return engine.followLatency();
+    }
+
+    /** Adds a recorder, which does not change the run. Call this before {@link #execute}, which throws its exceptions. */
+    @Internal
+    public void record(RunRecorder recorder) {
+        engine.record(recorder);
     }
 
     /** Reports the windows of the load to a listener, which does not change the run. Call this before the run. */
