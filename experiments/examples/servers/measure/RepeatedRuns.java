@@ -71,7 +71,7 @@ public final class RepeatedRuns {
             for (int i = 0; i < count; i++) {
                 RunResult result = Runner.run(scenario, ++done);
                 virtualSeconds += result.virtualSeconds();
-                rate += result.operationsPerSecond() / count;
+                rate += result.wholeRunOperationsPerSecond() / count;
             }
             double speed = virtualSeconds * 1e9 / (processCpuNanos() - startNanos);
             long directBytes = directBytes();

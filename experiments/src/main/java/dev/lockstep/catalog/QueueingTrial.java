@@ -72,7 +72,7 @@ final class QueueingTrial {
                 system.loss(ratePerNano),
                 result.operations().failed() / operations,
                 inSystem,
-                rate * result.latency().meanMillis() / MILLIS_PER_SECOND);
+                rate * result.wholeRunLatency().meanMillis() / MILLIS_PER_SECOND);
     }
 
     /**

@@ -84,7 +84,7 @@ class OnlineTuningTest {
                 "options.replication.pipelineEntries=256",
                 "duration=130s");
 
-        assertThat(run(with(tuned, TUNING), 1).operationsPerSecond()).isGreaterThan(0.97 * 1_944);
+        assertThat(run(with(tuned, TUNING), 1).wholeRunOperationsPerSecond()).isGreaterThan(0.97 * 1_944);
     }
 
     @ParameterizedTest

@@ -321,7 +321,7 @@ class ExperimentTest {
 
         assertThat(Metrics.value(run, answer)).hasValue(42);
         assertThat(Metrics.value(run, Metrics.LATENCY_P99))
-                .hasValue(run.latency().p99Millis());
+                .hasValue(run.wholeRunLatency().p99Millis());
         assertThat(Experiment.of(scenario)
                         .seeds(1, 2)
                         .measure(answer)

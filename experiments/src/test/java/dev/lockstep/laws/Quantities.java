@@ -241,7 +241,7 @@ final class Quantities implements ToDoubleFunction<String> {
                 latencyMillis.getCount() == run.result.operations().invoked();
         values.put("$longestWaitMillis", 1.002 * (isAllServed ? latencyMillis.getMax() : run.endNanos / 1e6));
         LatencySummary served = window == null
-                ? run.result.latency()
+                ? run.result.wholeRunLatency()
                 : LatencyHistogram.parse(window.requests().latencyHistogram()).summary();
         values.put("$servedMeanMillis", onlyIf(served.count() > 0, served.meanMillis()));
         values.put(

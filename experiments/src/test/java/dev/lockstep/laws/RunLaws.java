@@ -144,7 +144,7 @@ final class RunLaws {
                         .mapToObj(replica -> pathNanos(client, replica) + pathNanos(replica, client)))
                 .min(Comparator.naturalOrder())
                 .orElse(0L);
-        LatencySummary latency = run.result.latency();
+        LatencySummary latency = run.result.wholeRunLatency();
         require(
                 latency.count() == 0 || latency.minMillis() * 1.002 >= roundTripNanos / 1e6,
                 "an operation takes a round trip",
@@ -187,7 +187,11 @@ final class RunLaws {
         RunResult result = run.result;
         OperationCounts total = result.operations();
         requireSum("successes by second", result.succeededPerSecond(), Long::longValue, total.succeeded());
-        requireSum("successes by region", result.latencyByGroup().values(), LatencySummary::count, total.succeeded());
+        requireSum(
+                "successes by region",
+                result.wholeRunLatencyByGroup().values(),
+                LatencySummary::count,
+                total.succeeded());
         requireSum(
                 "successes by kind",
                 result.operationsByKind(),

@@ -92,7 +92,9 @@ class MetricRegistryTest {
         assertThat(metrics.value(result, "latencyP99Millis"))
                 .hasValue(result.window().requests().latency().p99Millis());
         assertThat(metrics.value(result, "wholeRun.latency.p99"))
-                .hasValue(result.latency().p99Millis());
+                .hasValue(result.wholeRunLatency().p99Millis());
+        assertThat(result.value(Metrics.LATENCY_P99)).isEqualTo(metrics.value(result, "latency.p99"));
+        assertThat(result.value(Metrics.RECOVERY_TIME)).isEmpty();
         assertThat(metrics.value(result, "failed")).hasValue(0);
         assertThat(metrics.value(result, "recoveryMaxSeconds")).isEmpty();
         assertThatThrownBy(() -> metrics.value(result, "electons")).hasMessageContaining("did you mean elections?");
@@ -120,5 +122,12 @@ class MetricRegistryTest {
 
         assertThat(Grader.rate(ratio, 0.001, 0.004, 0.05)).isEqualTo(Grader.Rating.TOLERATED);
         assertThat(Grader.rate(ratio, 0.001, 0.1, 0.05)).isEqualTo(Grader.Rating.WORSE);
+    }
+
+    @Test
+    void aNameThatIsNoTypoGetsOnlyTheNearestNames() {
+        assertThat(MetricRegistry.common().unknown("throughputOfAllMyClients"))
+                .contains("the nearest names are throughput", "lockstep list metrics")
+                .hasSizeLessThan(250);
     }
 }

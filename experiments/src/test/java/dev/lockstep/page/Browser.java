@@ -134,6 +134,27 @@ public final class Browser implements AutoCloseable {
         return answer.path("result").path("value");
     }
 
+    /** Clicks the element that an expression returns, and waits for the file that it downloads to a directory. */
+    Path download(String element, Path directory) throws InterruptedException {
+        call(
+                "Browser.setDownloadBehavior",
+                Map.of("behavior", "allowAndName", "downloadPath", directory.toString(), "eventsEnabled", true));
+        int seen = events.size();
+        call("Runtime.evaluate", Map.of("expression", element + ".click()", "userGesture", true));
+        while (true) {
+            if (seen == events.size()) {
+                events.add(next());
+            }
+            JsonNode event = events.get(seen++);
+            if (event.path("method").asText().equals("Browser.downloadProgress")
+                    && event.at("/params/state").asText().equals("completed")) {
+                return directory.resolve(event.at("/params/guid").asText());
+            } else if (event.path("method").asText().equals("Runtime.exceptionThrown")) {
+                throw new IllegalStateException(event.toString());
+            }
+        }
+    }
+
     /** A picture of what is to be seen of the page, as PNG. */
     public byte[] screenshot() throws IOException, InterruptedException {
         return call("Page.captureScreenshot", Map.of()).get("data").binaryValue();

@@ -16,6 +16,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.imageio.ImageIO;
+import javax.xml.parsers.DocumentBuilderFactory;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -230,6 +231,65 @@ class BrowserTest {
         assertThat(reader.evaluate("document.documentElement.dataset.chartsDrawn")
                         .asInt())
                 .isEqualTo(8);
+    }
+
+    @Test
+    void everyKindOfChartIsSavedForPaperFromADarkPhone() throws Exception {
+        Browser reader = open(written(Pages.everything()), 360, true);
+        int charts =
+                reader.evaluate("document.querySelectorAll('.plot').length").asInt();
+        assertThat(charts).isPositive();
+        // Chromium drops downloads that come in a burst, so this test reads the blobs
+        reader.evaluate(
+                "URL.createObjectURL = blob => { window.saved = blob; return ''; }; HTMLAnchorElement.prototype.click = () => {}; 0");
+        for (int chart = 0; chart < charts; chart++) {
+            String click = "document.querySelectorAll('.save button')[" + 2 * chart + "].click(); saved.text()";
+            Path svg = Files.writeString(
+                    folder.resolve("chart.svg"), reader.evaluate(click).asText());
+            assertThat(svgText(svg)).isNotBlank();
+            assertThat(Files.readString(svg))
+                    .contains("viewBox=\"0 0 640 ", "<path")
+                    .containsPattern("<rect[^>]*fill=\"#ffffff\"")
+                    .doesNotContain("#e4e8ee", "#9aa5b3", "#14181d");
+        }
+        assertThat(reader.complaints()).isEmpty();
+    }
+
+    @Test
+    void savedFilesHaveExactValuesAndNamesAsText() throws Exception {
+        String name = "=a,\"<b>&\"";
+        Point bound = Point.of(3, 1.23456789);
+        List<Series> series = List.of(
+                new Series(name, Form.LINE, List.of(new Point(1, 1e-11, -1.0, 2.0), Point.of(2, Double.NaN), bound)),
+                new Series(name, Form.LOWER_BOUNDS, List.of(bound)));
+        Chart chart = new Chart(
+                "bell\007",
+                ChartAxis.linear("time", "s"),
+                ChartAxis.linear("@lag", "µs"),
+                series,
+                List.of(new Band("crash <1>", 1, 2)));
+        Browser reader = open(written(new Page("Names", "", List.of(Section.of("Chart", chart)))), 1280, true);
+
+        assertThat(svgText(save(reader, 0))).contains(name, "time (s)", "@lag (µs)", "1: crash <1>", "lower bound");
+        String cell = "\"'=a,\"\"<b>&\"\"\"";
+        assertThat(Files.readAllLines(save(reader, 1)))
+                .containsExactly(
+                        "\"series\",\"time (s)\",\"'@lag (µs)\",\"low\",\"high\",\"lowerBound\",\"unreliable\"",
+                        cell + ",1,1e-11,-1,2,false,false",
+                        cell + ",2,,,,false,false",
+                        cell + ",3,1.23456789,,,true,false");
+    }
+
+    private static Path save(Browser reader, int button) throws InterruptedException {
+        return reader.download("document.querySelectorAll('.save button')[" + button + "]", folder);
+    }
+
+    private static String svgText(Path svg) throws Exception {
+        return DocumentBuilderFactory.newDefaultNSInstance()
+                .newDocumentBuilder()
+                .parse(svg.toFile())
+                .getDocumentElement()
+                .getTextContent();
     }
 
     private static void report(List<String> command, Path page) {

@@ -66,10 +66,10 @@ class MeasuredPartsTest {
     @Test
     void threadsThatWakeUpLateAddToEachHop() {
         double prompt = Runner.run(busy("clients=1", THINKING, process(8, "0s")), 1)
-                .latency()
+                .wholeRunLatency()
                 .p50Millis();
         double late = Runner.run(busy("clients=1", THINKING, process(8, "1ms")), 1)
-                .latency()
+                .wholeRunLatency()
                 .p50Millis();
         assertThat(late - prompt)
                 .as("client, leader, follower, perhaps its disk, leader, client")

@@ -75,7 +75,8 @@ record ObservedRuns(Scenario scenario, List<RunResult> runs) {
 
     /** Formats the mean of a metric that the runs have, as "above X" if it is a lower bound in any of them. */
     String text(String name) {
-        return MetricSample.mean(Metric.Unit.NUMBER, values(name)).meanText(mean -> NumberFormats.fixed(mean, 2));
+        return MetricSample.mean(Metric.Unit.NUMBER, values(name))
+                .meanText(mean -> NumberFormats.fixedOrSmall(mean, 2));
     }
 
     /** Returns whether the offered load of an open-loop workload exceeds the throughput. */

@@ -43,6 +43,9 @@ public final class Numbers {
         if (size >= 100) {
             return NumberFormats.fixed(value, 0);
         }
+        if (NumberFormats.isTiny(value)) {
+            return NumberFormats.significant(value, 2);
+        }
         return new BigDecimal(value)
                 .round(new MathContext(size >= 1 ? 3 : 2))
                 .stripTrailingZeros()

@@ -20,6 +20,10 @@ public final class EstimateText {
 
     private static final int MAX_DIGITS = 4;
     private static final int MAX_DECIMALS = 9;
+
+    /** The lowest power of ten that a double represents. */
+    private static final int MIN_PLACE = -323;
+
     private static final String UNRELIABLE = "*";
 
     private EstimateText() {}
@@ -110,7 +114,7 @@ public final class EstimateText {
                 && place > -MAX_DECIMALS) {
             place--;
         }
-        return Math.max(place, -MAX_DECIMALS);
+        return Math.max(place, MIN_PLACE);
     }
 
     private static int magnitude(double value) {
@@ -123,7 +127,10 @@ public final class EstimateText {
     }
 
     private static String text(double value, int place) {
-        return NumberFormats.fixed(rounded(value, place), Math.max(0, -place));
+        double rounded = rounded(value, place);
+        return NumberFormats.isTiny(rounded) || place < -MAX_DECIMALS
+                ? NumberFormats.significant(rounded, MAX_DIGITS)
+                : NumberFormats.fixed(rounded, Math.max(0, -place));
     }
 
     private static String trimmed(double value, int place) {

@@ -50,7 +50,7 @@ record IntervalRisks(List<String> causes, Map<String, Double> cliffMillis) {
         return new IntervalRisks(
                 causes,
                 window == null
-                        ? cliffs(result.latency(), result.latencyHistogram())
+                        ? cliffs(result.wholeRunLatency(), result.latencyHistogram())
                         : cliffs(window.requests().latency(), window.requests().latencyHistogram()));
     }
 

@@ -7,7 +7,6 @@ import dev.lockstep.data.NumberText;
 import dev.lockstep.data.ShareText;
 import dev.lockstep.protocol.Metric;
 import java.math.BigDecimal;
-import java.util.Locale;
 
 /** The unit of a metric, which determines how its bounds are written. */
 public enum Unit {
@@ -74,10 +73,10 @@ public enum Unit {
     /** Formats a value with its unit. */
     String text(double value) {
         return switch (this) {
-            case MILLIS -> String.format(Locale.ROOT, "%,.2fms", value);
-            case SECONDS -> String.format(Locale.ROOT, "%,.3fs", value);
-            case SHARE -> String.format(Locale.ROOT, "%.3f%%", 100 * value);
-            case NUMBER -> String.format(Locale.ROOT, value == Math.rint(value) ? "%,.0f" : "%,.3f", value);
+            case MILLIS -> NumberFormats.fixedOrSmall(value, 2) + "ms";
+            case SECONDS -> NumberFormats.fixedOrSmall(value, 3) + "s";
+            case SHARE -> NumberFormats.fixedOrSmall(100 * value, 3) + "%";
+            case NUMBER -> NumberFormats.fixedOrSmall(value, value == Math.rint(value) ? 0 : 3);
         };
     }
 

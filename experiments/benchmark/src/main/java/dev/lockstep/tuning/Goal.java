@@ -2,6 +2,7 @@ package dev.lockstep.tuning;
 
 import dev.lockstep.comparison.Difference;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.NumberFormats;
 import dev.lockstep.metric.Grader;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.sweep.Estimate;
@@ -11,7 +12,6 @@ import dev.lockstep.threshold.ThresholdMeasure;
 import dev.lockstep.threshold.Unit;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,7 +73,7 @@ public record Goal(
             return measure.text(value);
         }
         double size = Math.abs(value);
-        return String.format(Locale.ROOT, size >= 1_000 ? "%,.0f" : size >= 10 ? "%.1f" : "%.3f", value);
+        return NumberFormats.fixedOrSmall(value, size >= 1_000 ? 0 : size >= 10 ? 1 : 3);
     }
 
     /** Formats an estimate with its confidence interval, if it has one. */

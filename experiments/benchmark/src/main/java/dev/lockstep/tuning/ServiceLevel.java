@@ -121,7 +121,7 @@ public record ServiceLevel(double availability, double success, Map<Metric, Doub
 
     private static String text(Metric metric, double value) {
         return metric.unit() == Metric.Unit.FRACTION
-                ? NumberFormats.fixed(100 * value, 1) + " %"
-                : NumberFormats.fixed(value, 2);
+                ? NumberFormats.fixedOrSmall(100 * value, 1) + " %"
+                : NumberFormats.fixedOrSmall(value, 2);
     }
 }

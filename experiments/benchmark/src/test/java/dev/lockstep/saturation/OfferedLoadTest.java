@@ -86,7 +86,7 @@ class OfferedLoadTest {
                     """.formatted(rate));
             RunResult result = Runner.run(scenario, 1);
 
-            assertThat(result.operationsPerSecond()).isLessThan(0.9 * rate);
+            assertThat(result.wholeRunOperationsPerSecond()).isLessThan(0.9 * rate);
             assertThat(OfferedLoad.exceedsThroughput(scenario, result)).isTrue();
         }
     }

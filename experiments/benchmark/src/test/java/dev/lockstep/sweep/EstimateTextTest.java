@@ -35,4 +35,13 @@ class EstimateTextTest {
     private static Estimate estimate(double mean, double halfWidth) {
         return new Estimate(10, mean, halfWidth, halfWidth);
     }
+
+    @Test
+    void aTinyMeanHasAnExponent() {
+        assertThat(EstimateText.of(1e-11)).isEqualTo("1e-11");
+        assertThat(EstimateText.of(-1.5e-300)).isEqualTo("-1.5e-300");
+        assertThat(EstimateText.of(estimate(1.234e-10, 4e-11))).isEqualTo("1.2e-10 ± 4e-11");
+        assertThat(EstimateText.of(estimate(5, 1e-15))).isEqualTo("5");
+        assertThat(Numbers.digits(1.234e-11)).isEqualTo("1.2e-11");
+    }
 }

@@ -68,7 +68,7 @@ class SweepExecutionTest {
         assertThat(runs).hasSize(8).allSatisfy(run -> {
             RunResult alone = Runner.run(run.cell().scenario(), run.result().seed());
             assertThat(run.result().fingerprint()).isEqualTo(alone.fingerprint());
-            assertThat(run.result().latency()).isEqualTo(alone.latency());
+            assertThat(run.result().wholeRunLatency()).isEqualTo(alone.wholeRunLatency());
         });
     }
 

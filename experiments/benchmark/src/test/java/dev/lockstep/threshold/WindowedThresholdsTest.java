@@ -157,7 +157,7 @@ class WindowedThresholdsTest {
     }
 
     private static double medianMillis() {
-        return Runner.run(raft(LOAD + "duration: 10s"), 1).latency().p50Millis();
+        return Runner.run(raft(LOAD + "duration: 10s"), 1).wholeRunLatency().p50Millis();
     }
 
     @Test

@@ -63,12 +63,12 @@ final class LiveMetrics implements Observer {
     static Interval total(RunResult result) {
         WindowResult window = result.window();
         LatencySummary latency =
-                window == null ? result.latency() : window.requests().latency();
+                window == null ? result.wholeRunLatency() : window.requests().latency();
         boolean hasLatency = latency.count() > 0;
         return new Interval(
                 result.virtualSeconds(),
                 window == null
-                        ? result.operationsPerSecond()
+                        ? result.wholeRunOperationsPerSecond()
                         : window.requests().operationsPerSecond(),
                 hasLatency ? latency.p50Millis() : null,
                 hasLatency ? latency.p99Millis() : null,

@@ -36,6 +36,7 @@ async function ask(path, body) {
 }
 
 const number = (value, digits = 2) => value === null || value === undefined ? "" :
+  digits > 0 && Math.abs(value) < 10 ** -digits ? String(Number(Number(value).toPrecision(3))) :
   Number(value).toLocaleString("en-US", {maximumFractionDigits: Math.abs(value) >= 1000 ? 0 : digits});
 const stateText = job => job.state === "HELD" ? "no check failed" : job.state.toLowerCase();
 const minute = time => time.slice(0, 16).replace("T", " ");

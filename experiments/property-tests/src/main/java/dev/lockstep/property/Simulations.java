@@ -38,9 +38,11 @@ public final class Simulations {
      * Replays a capsule as a regression test, like {@code lockstep replay}. Once the bug is fixed, the run differs from the
      * recorded one, and passes if the check that had failed now passes.
      *
+     * <p>If the capsule records a test's own assertion, repeat that assertion on the returned result: this method cannot evaluate it.
+     *
      * @throws AssertionError if a check fails, or if the check that had failed is undecided or does not run
      * @throws NoVerdictException if a check threw an exception, or the run reached the event limit
-     * @throws InvalidInputException if the file is not the capsule of a failed check, or needs another JDK
+     * @throws InvalidInputException if the file is not a capsule, or needs another JDK
      */
     public static RunResult replay(Path capsule) {
         return new SavedFailure(capsule).replay();

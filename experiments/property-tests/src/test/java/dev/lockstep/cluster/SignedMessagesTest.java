@@ -70,7 +70,8 @@ class SignedMessagesTest {
 
         assertPassed(plain);
         assertThat(plain.messages()).containsKeys("Request", "Proposal", "Vote").doesNotContainKey("Signed");
-        assertThat(slow.latency().meanMillis()).isGreaterThan(plain.latency().meanMillis() + 4);
+        assertThat(slow.wholeRunLatency().meanMillis())
+                .isGreaterThan(plain.wholeRunLatency().meanMillis() + 4);
     }
 
     @Test

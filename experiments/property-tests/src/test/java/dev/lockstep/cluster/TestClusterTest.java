@@ -291,7 +291,7 @@ class TestClusterTest {
         TestCluster cluster = TestCluster.start("raft", 3);
         cluster.put("x", "1");
         cluster.close();
-        assertThat(cluster.finish().latency().count()).isEqualTo(1);
+        assertThat(cluster.finish().wholeRunLatency().count()).isEqualTo(1);
         assertThat(cluster.finish()).isSameAs(cluster.finish());
     }
 

@@ -55,4 +55,19 @@ class SavedFailureTest {
                 .isInstanceOf(AssertionError.class)
                 .hasMessageContaining("is no longer checked");
     }
+
+    @Test
+    void theCapsuleOfAnAssertionReturnsItsResultUnlessACheckFails() throws IOException {
+        Run run =
+                Runner.prepare(Scenario.fromYaml("{protocol: echo, duration: 3s, options: {breakAfter: 1000000}}"), 1);
+        Path file = Capsule.ofAssertion(run, run.execute(ProgressListener.NONE), "too slow")
+                .write(directory);
+
+        assertThat(Simulations.replay(file).fingerprint()).isEqualTo(run.fingerprint());
+
+        edited(file, "\"breakAfter\":1000000", "\"breakAfter\":3");
+        assertThatThrownBy(() -> Simulations.replay(file))
+                .isInstanceOf(AssertionError.class)
+                .hasMessageContaining("violation of ");
+    }
 }

@@ -2,16 +2,9 @@ package dev.lockstep.page;
 
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** Writes a page as GitHub Flavored Markdown. Charts are replaced by their data tables. */
 final class MarkdownWriter {
-
-    /** A chart with more points is downsampled to keep its table readable. */
-    private static final int MAX_POINTS = 80;
-
-    /** The minimum number of points per series after downsampling, however many series there are. */
-    private static final int MIN_POINTS_PER_SERIES = 20;
 
     private final StringBuilder text = new StringBuilder();
 
@@ -66,36 +59,15 @@ final class MarkdownWriter {
 
     private void add(Chart chart) {
         paragraph("### " + MarkdownText.oneLine(chart.title()));
-        Chart shown = downsampled(chart);
+        Chart shown = Downsampling.of(chart);
         add(ChartTable.of(shown));
         if (points(shown) < points(chart)) {
-            paragraph(points(shown) + " of " + points(chart) + " points; the HTML report has all of them.");
+            paragraph(points(shown) + " of " + points(chart)
+                    + " points, including the extremes; the HTML report has all of them.");
         }
         if (!chart.bands().isEmpty()) {
             add(ChartTable.ofBands(chart));
         }
-    }
-
-    /** Downsamples long series to evenly spaced points, including the first and the last. */
-    private static Chart downsampled(Chart chart) {
-        int maxPoints = Math.max(
-                MIN_POINTS_PER_SERIES, MAX_POINTS / Math.max(1, chart.plotted().size()));
-        List<Series> series = chart.series().stream()
-                .map(one -> one.form().isMark()
-                        ? one
-                        : new Series(one.name(), one.form(), downsampled(one.points(), maxPoints), one.tone()))
-                .toList();
-        return new Chart(chart.title(), chart.x(), chart.y(), series, chart.bands());
-    }
-
-    private static List<Point> downsampled(List<Point> points, int maxPoints) {
-        if (points.size() <= maxPoints) {
-            return points;
-        }
-        double distance = (points.size() - 1.0) / (maxPoints - 1);
-        return IntStream.range(0, maxPoints)
-                .mapToObj(point -> points.get((int) Math.rint(point * distance)))
-                .toList();
     }
 
     private static int points(Chart chart) {

@@ -106,7 +106,7 @@ public final class ChartStyle {
         if (digit != 1 && digit != 2 && digit != 5) {
             return "";
         }
-        return rounded.scale() > 0 ? rounded.toPlainString() : NumberFormats.integer(rounded.longValue());
+        return rounded.scale() > 0 ? NumberFormats.significant(value, 1) : NumberFormats.integer(rounded.longValue());
     }
 
     /** Returns a solid stroke of the given width. */

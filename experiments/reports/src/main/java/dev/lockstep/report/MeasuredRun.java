@@ -26,10 +26,10 @@ record MeasuredRun(RunResult result) {
                 : new WindowRequests(
                         result.operations(),
                         0,
-                        result.operationsPerSecond(),
-                        result.latency(),
+                        result.wholeRunOperationsPerSecond(),
+                        result.wholeRunLatency(),
                         result.latencyHistogram(),
-                        result.latencyByGroup(),
+                        result.wholeRunLatencyByGroup(),
                         result.operationsByKind(),
                         null);
     }

@@ -93,7 +93,7 @@ final class OperationStatistics {
 
     private void addSustainedThroughput(RunResult result) {
         HeldThroughput sustained = result.heldThroughput();
-        if (sustained != null && result.latency().count() > 0) {
+        if (sustained != null && result.wholeRunLatency().count() > 0) {
             lines.add(String.format(
                     Locale.ROOT,
                     "sustained throughput %s ok per second (reached in 80 %% of the seconds); variation %s",

@@ -22,7 +22,7 @@ final class ReportNumbers {
     }
 
     static String hundredths(double value) {
-        return NumberFormats.fixed(value, 2);
+        return NumberFormats.fixedOrSmall(value, 2);
     }
 
     static String thousandths(double value) {
@@ -35,10 +35,13 @@ final class ReportNumbers {
         return isSmall ? NumberFormats.significant(perSecond, 2) : NumberFormats.fixed(perSecond, 1);
     }
 
-    /** Formats a number with three decimals, or with none if it is an integer. */
+    /** Formats a number with three decimals, more if it is smaller, or with none if it is an integer. */
     static String of(Number value) {
         double number = value.doubleValue();
-        return above(value) + (NumberFormats.isInteger(number) ? integer(value.longValue()) : thousandths(number));
+        return above(value)
+                + (NumberFormats.isInteger(number)
+                        ? integer(value.longValue())
+                        : NumberFormats.fixedOrSmall(number, 3));
     }
 
     /** Returns the prefix of a lower bound, or an empty string. */

@@ -185,9 +185,9 @@ final class SweepParts {
 
         private String text(double value) {
             Double halfWidth = mean.halfWidth();
-            return halfWidth == null || halfWidth == 0
+            return halfWidth == null || halfWidth == 0 || NumberFormats.isTiny(value)
                     ? Numbers.of(value)
-                    : NumberFormats.fixed(value, (int)
+                    : NumberFormats.fixedOrSmall(value, (int)
                             Math.min(MAX_DECIMALS, Math.max(0, Math.ceil(1 - Math.log10(halfWidth)))));
         }
     }

@@ -109,8 +109,9 @@ final class TimeCharts {
     List<Block> overview(double measuredFromSeconds) {
         List<Block> blocks = new ArrayList<>();
         if (result.operations().invoked() > 0) {
-            Stream<Chart> charts =
-                    result.latency().count() == 0 ? Stream.of(throughput()) : Stream.of(throughput(), latency());
+            Stream<Chart> charts = result.wholeRunLatency().count() == 0
+                    ? Stream.of(throughput())
+                    : Stream.of(throughput(), latency());
             blocks.addAll(Report.inGrid(
                     charts.map(chart -> afterWarmUp(chart, measuredFromSeconds)).toList()));
         } else {

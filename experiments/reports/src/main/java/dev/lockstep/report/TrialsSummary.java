@@ -46,6 +46,8 @@ public record TrialsSummary(@Nullable Scenario scenario, TrialsReport report, Li
     /** With fewer values, the 99th percentile is the maximum. */
     private static final int TRIALS_FOR_P99 = 100;
 
+    private static final String WORST_SEED = "worst seed";
+
     @Override
     public CheckSummary checks() {
         return report.checks();
@@ -57,11 +59,14 @@ public record TrialsSummary(@Nullable Scenario scenario, TrialsReport report, Li
         MetricLabels labels = new MetricLabels(metrics);
         Report details = new Report(Report.RESULT, "Measured");
         Outcome outcome = new Outcome(report.scenario(), details).fingerprint(report.fingerprint());
+        Map<String, String> worstSeeds = WorstSeeds.of(results, metrics);
         if (report.failedTrials() == 0) {
-            addAnswer(outcome.summary(), metrics);
+            addAnswer(outcome.summary(), metrics, worstSeeds);
         }
         details.section("Metrics")
-                .table(allMetrics(name -> name), () -> allMetrics(labels::title).toTable());
+                .table(
+                        allMetrics(name -> name, worstSeeds),
+                        () -> allMetrics(labels::title, worstSeeds).toTable());
         if (report.failedTrials() > 0 && report.failedTrials() < report.trials()) {
             details.prose("the values omit the trials in which a check failed");
         }
@@ -91,7 +96,7 @@ public record TrialsSummary(@Nullable Scenario scenario, TrialsReport report, Li
         return content.with(log, hasFailed ? Verdicts.failed("") : Verdicts.of(checks(), "trials"), lines);
     }
 
-    private void addAnswer(Summary summary, MetricRegistry metrics) {
+    private void addAnswer(Summary summary, MetricRegistry metrics, Map<String, String> worstSeeds) {
         Map<String, Spread> shown = new LinkedHashMap<>(report.measured());
         if (shown.isEmpty()) {
             RunHeadlines.names(metrics, report.measures().keySet())
@@ -103,6 +108,11 @@ public record TrialsSummary(@Nullable Scenario scenario, TrialsReport report, Li
                 .text("over " + ReportNumbers.counted(report.trials(), "trial"))
                 .figures("mean")
                 .figures(statistics.toArray(String[]::new));
+        boolean hasSeeds =
+                report.measured().isEmpty() && shown.keySet().stream().anyMatch(worstSeeds::containsKey);
+        if (hasSeeds) {
+            table.figures(WORST_SEED);
+        }
         MetricLabels labels = new MetricLabels(metrics);
         Map<String, MetricSample> samples = samples(shown);
         List<Estimate> means = new ArrayList<>();
@@ -114,6 +124,9 @@ public record TrialsSummary(@Nullable Scenario scenario, TrialsReport report, Li
                     EstimateText.of(mean) + ReportNumbers.coverage(spread.count(), report.trials())));
             statistics.forEach(statistic -> row.add(spread.text(
                     statistic, value -> EstimateText.of(new Estimate(1, value, null, null, null, mean.most())))));
+            if (hasSeeds) {
+                row.add(worstSeeds.getOrDefault(name, ""));
+            }
             table.row(row.toArray(String[]::new));
         });
         summary.answer(table).answer(EstimateText.legend(means));
@@ -161,8 +174,11 @@ public record TrialsSummary(@Nullable Scenario scenario, TrialsReport report, Li
     }
 
     /** Returns the distribution of each metric over the trials, with those that clients see first. */
-    private TextTable allMetrics(UnaryOperator<String> naming) {
+    private TextTable allMetrics(UnaryOperator<String> naming, Map<String, String> worstSeeds) {
         TextTable table = new TextTable().text("over all trials").figures("mean", "min", "p50", "p99", "max");
+        if (!worstSeeds.isEmpty()) {
+            table.figures(WORST_SEED);
+        }
         List<Map.Entry<String, Spread>> metrics = report.measures().entrySet().stream()
                 .filter(metric -> !Access.isLatencyMetric(metric.getKey()))
                 .sorted(Comparator.comparing(metric -> !TrialsReport.CLIENT_METRICS.contains(metric.getKey())))
@@ -172,13 +188,17 @@ public record TrialsSummary(@Nullable Scenario scenario, TrialsReport report, Li
             String coverage = spread.count() < report.trials() - report.failedTrials()
                     ? " (in " + ReportNumbers.integer(spread.count()) + " trials)"
                     : "";
-            table.row(
+            List<String> row = new ArrayList<>(List.of(
                     naming.apply(metric.getKey()) + coverage,
                     spread.text("mean", ReportNumbers::of),
                     spread.text("min", ReportNumbers::of),
                     spread.text("p50", ReportNumbers::of),
                     spread.text("p99", ReportNumbers::of),
-                    spread.text("max", ReportNumbers::of));
+                    spread.text("max", ReportNumbers::of)));
+            if (!worstSeeds.isEmpty()) {
+                row.add(worstSeeds.getOrDefault(metric.getKey(), ""));
+            }
+            table.row(row.toArray(String[]::new));
         }
         return table;
     }

@@ -50,7 +50,10 @@ class MarkdownWriterTest {
         String markdown = markdown(
                 Chart.of("long", ChartAxis.linear("time", "s"), ChartAxis.linear("rate", ""), List.of(series)));
         assertThat(markdown)
-                .contains("| 0 | 0 |", "| 599 | 1,198 |", "80 of 600 points; the HTML report has all of them.");
+                .contains(
+                        "| 0 | 0 |",
+                        "| 599 | 1,198 |",
+                        "80 of 600 points, including the extremes; the HTML report has all of them.");
         assertThat(markdown.lines().filter(line -> line.startsWith("| "))).hasSize(82);
     }
 
@@ -90,5 +93,23 @@ class MarkdownWriterTest {
         String page = MarkdownWriter.write(new Page("t", "", List.of(Section.of("h", block))));
         assertThat(page).startsWith("# t\n\n## h\n\n");
         return page.substring("# t\n\n## h\n\n".length());
+    }
+
+    @Test
+    void aLongChartRetainsEveryPeakDipAndGapInSharedRows() {
+        for (int at = 1; at < 590; at += 37) {
+            List<Point> peaks = new ArrayList<>();
+            List<Point> dips = new ArrayList<>();
+            for (int second = 0; second < 600; second++) {
+                peaks.add(Point.of(second, second == at ? 900 : 10 + second % 7));
+                dips.add(Point.of(second, second == at + 1 ? -1 : second == at + 2 ? Double.NaN : 5));
+            }
+            List<Series> series = List.of(new Series("a", Form.LINE, peaks), new Series("b", Form.LINE, dips));
+            String markdown =
+                    markdown(Chart.of("long", ChartAxis.linear("time", "s"), ChartAxis.linear("rate", ""), series));
+
+            assertThat(markdown).contains("| " + at + " | 900 | 5 |", " | -1 |", " |  |");
+            assertThat(markdown.lines().filter(line -> line.startsWith("| "))).hasSizeLessThanOrEqualTo(82);
+        }
     }
 }

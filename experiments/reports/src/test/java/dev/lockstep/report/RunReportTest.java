@@ -53,6 +53,6 @@ class RunReportTest {
         RunResult result =
                 run.execute(run.stoppingWhen(() -> run.observedSimulation().events() > 10_000));
 
-        assertThat(result.steadyLatency().latency()).isEqualTo(result.latency());
+        assertThat(result.steadyLatency().latency()).isEqualTo(result.wholeRunLatency());
     }
 }

@@ -2,6 +2,7 @@ package dev.lockstep.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.metric.Metrics;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
@@ -13,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -136,5 +138,30 @@ class TrialsReportTest {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         report.print(new PrintStream(out, true, StandardCharsets.UTF_8));
         return out.toString(StandardCharsets.UTF_8).lines().toList();
+    }
+
+    @Test
+    void theSeedOfEachWorstValueIsNamed() {
+        Scenario scenario =
+                Scenario.fromYaml("{protocol: raft, nodes: 3, duration: 3s, workload: {openLoop: {rate: 50}}}");
+        List<RunResult> results = LongStream.of(17, 5, 1234)
+                .mapToObj(seed -> Runner.run(scenario, seed))
+                .toList();
+        RunResult slowest = Collections.max(
+                results,
+                Comparator.comparingDouble(run -> run.value(Metrics.LATENCY_P99).orElseThrow()));
+        RunResult lowest = Collections.min(
+                results,
+                Comparator.comparingDouble(run -> run.value(Metrics.THROUGHPUT).orElseThrow()));
+
+        List<String> lines = new TrialsSummary(scenario, TrialsReport.of(null, results, new TreeMap<>()), results)
+                .alone(Thresholds.none())
+                .summary()
+                .lines(Summary.Layout.TERMINAL, "--verbose");
+
+        assertThat(lines)
+                .anyMatch(line -> line.matches(" *p99 latency.* " + slowest.seed() + " *"))
+                .anyMatch(line -> line.matches(" *throughput.* " + lowest.seed() + " *"))
+                .anyMatch(line -> line.matches(" *downtime.* 0 *"));
     }
 }

@@ -328,10 +328,11 @@ public final class MetricRegistry {
         List<String> similar = Stream.concat(Suggestions.closest(name, spellings()).stream(), containing.stream())
                 .distinct()
                 .toList();
-        return similar.isEmpty()
-                ? Suggestions.unknown(name, spellings())
-                : name + " is unknown, did you mean " + String.join(" or ", similar)
-                        + "? ('lockstep list metrics' shows all)";
+        String hint = similar.isEmpty()
+                ? "; the nearest names are "
+                        + String.join(", ", Suggestions.nearest(name, spellings(), MAX_SUGGESTIONS))
+                : ", did you mean " + String.join(" or ", similar) + "?";
+        return name + " is unknown" + hint + " ('lockstep list metrics' shows all)";
     }
 
     /**

@@ -39,9 +39,9 @@ public final class MetricValues {
     public static Map<String, Number> of(RunResult result) {
         Map<String, Number> values = new LinkedHashMap<>();
         if (result.operations().invoked() > 0) {
-            values.put("operationsPerSecond", result.operationsPerSecond());
+            values.put("operationsPerSecond", result.wholeRunOperationsPerSecond());
         }
-        values.putAll(of(result.latency()));
+        values.putAll(of(result.wholeRunLatency()));
 
         values.putAll(of(result.operations()));
         values.computeIfAbsent(Availability.OVERDUE, result.measures()::get);

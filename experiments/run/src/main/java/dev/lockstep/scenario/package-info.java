@@ -5,7 +5,7 @@
  * <pre>{@code
  * Scenario scenario = Scenario.builder("raft").nodes(5).clients(3).duration(Duration.ofMinutes(1)).build();
  * RunResult result = Runner.run(scenario, 1);
- * System.out.println(result.latency().p99Millis());
+ * System.out.println(result.value(Metrics.LATENCY_P99).orElseThrow());
  * }</pre>
  *
  * <p>{@link dev.lockstep.scenario.Runner} simulates a scenario in virtual time, and

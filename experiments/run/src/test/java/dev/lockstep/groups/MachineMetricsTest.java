@@ -139,7 +139,7 @@ class MachineMetricsTest {
                 .replace("count: 3", "count: 4"));
 
         assertThat(value(result, "loadImbalance")).isEqualTo(4);
-        assertThat(value(result, "wholeRun.machineLoadMax")).isEqualTo(result.operationsPerSecond());
+        assertThat(value(result, "wholeRun.machineLoadMax")).isEqualTo(result.wholeRunOperationsPerSecond());
         assertThat(result.machines().stream().mapToInt(MachineUse::leaders).sum())
                 .isEqualTo(4);
         assertThat(value(result, "leaderImbalance")).isEqualTo(value(result, "machineLeadersMax"));

@@ -32,7 +32,7 @@ class ClientLocationTest {
         Scenario table = Scenario.fromYaml(common + ", network: {topology: {regions: {names: [a, b, c, d], clients: ["
                 + clientSites + "], csv: \"" + SITES + "\"}}}}");
 
-        assertThat(Runner.run(mesh, 1).latency().meanMillis())
-                .isCloseTo(Runner.run(table, 1).latency().meanMillis(), withinPercentage(5));
+        assertThat(Runner.run(mesh, 1).wholeRunLatency().meanMillis())
+                .isCloseTo(Runner.run(table, 1).wholeRunLatency().meanMillis(), withinPercentage(5));
     }
 }

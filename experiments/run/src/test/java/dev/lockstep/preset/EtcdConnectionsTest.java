@@ -28,7 +28,7 @@ class EtcdConnectionsTest {
         RunResult result = run(groups, "", "runtimeRevision: " + revision, writes(0.7, "100kB", 28));
 
         assertPassed(result);
-        assertThat(result.latency().p50Millis()).isBetween(minMillis, maxMillis);
+        assertThat(result.wholeRunLatency().p50Millis()).isBetween(minMillis, maxMillis);
         assertThat(sent(result, "Rejected")).isZero();
     }
 

@@ -39,7 +39,7 @@ class EtcdPresetTest {
     void medianLatenciesAreWithinTenPercent(String member, int readShare, double measuredMillis) {
         RunResult result = Runner.run(etcd("rtt: 80ms", "duration: 10s", clientsAt(member), load(100, readShare)), 1);
 
-        assertThat(result.latency().p50Millis()).isCloseTo(measuredMillis, withinPercentage(10));
+        assertThat(result.wholeRunLatency().p50Millis()).isCloseTo(measuredMillis, withinPercentage(10));
     }
 
     @Tag("ci")
@@ -91,7 +91,7 @@ class EtcdPresetTest {
 
         assertThat(result.measures().get("leaderChanges").intValue()).isEqualTo(1);
         assertThat(result.operations().abandoned()).isLessThanOrEqualTo(1);
-        assertThat(result.latency().maxMillis()).isLessThan(100);
+        assertThat(result.wholeRunLatency().maxMillis()).isLessThan(100);
     }
 
     @Tag("ci")

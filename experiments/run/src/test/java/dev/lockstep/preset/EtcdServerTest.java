@@ -68,19 +68,20 @@ class EtcdServerTest {
         RunResult result = run("", "workload: {openLoop: {rate: 20, operations: {readShare: 1}}}", slowDisk(0, 5000));
 
         assertThat(result.measures().get("leaderChanges").intValue()).isZero();
-        assertThat(result.latency().p99Millis()).isLessThan(20);
+        assertThat(result.wholeRunLatency().p99Millis()).isLessThan(20);
     }
 
     @Test
     void aSlowLeaderDelaysWritesAlthoughItsFollowersAreAQuorum() {
-        assertThat(run("", WRITES, slowDisk(0, 300)).latency().p99Millis()).isBetween(300.0, 650.0);
+        assertThat(run("", WRITES, slowDisk(0, 300)).wholeRunLatency().p99Millis())
+                .isBetween(300.0, 650.0);
     }
 
     @Test
     void aStalledFollowerDelaysOnlyItsOwnClients() {
         RunResult result = run("requests: {members: [0, 2]}", WRITES, slowDisk(1, 5000));
 
-        assertThat(result.latency().p99Millis()).isLessThan(20);
+        assertThat(result.wholeRunLatency().p99Millis()).isLessThan(20);
     }
 
     @ParameterizedTest
@@ -92,7 +93,7 @@ class EtcdServerTest {
                 "workload: {openLoop: {rate: 20, operations: {readShare: 0, keys: {count: 10}}}}",
                 "duration: 5s");
 
-        assertThat(result.latency().p99Millis()).isBetween(minMillis, maxMillis);
+        assertThat(result.wholeRunLatency().p99Millis()).isBetween(minMillis, maxMillis);
     }
 
     @Test

@@ -26,7 +26,7 @@ class EtcdThreadsTest {
         RunResult result = run(4, "", SLOW_APPLY, offered(600), "runtimeRevision: " + revision);
 
         assertStable(result);
-        assertThat(result.operationsPerSecond()).isBetween(minRate, maxRate);
+        assertThat(result.wholeRunOperationsPerSecond()).isBetween(minRate, maxRate);
     }
 
     @Tag("full")
@@ -35,7 +35,7 @@ class EtcdThreadsTest {
         RunResult result = run(5, "", SLOW_APPLY, offered(470));
 
         assertStable(result);
-        assertThat(result.latency().p99Millis()).isLessThan(150);
+        assertThat(result.wholeRunLatency().p99Millis()).isLessThan(150);
         assertThat(result.nodes()).allSatisfy(node -> assertThat(node.cpu()).isBetween(0.85, 0.98));
     }
 
@@ -70,7 +70,7 @@ class EtcdThreadsTest {
                 writers(600, "256B"));
 
         assertStable(result);
-        assertThat(result.operationsPerSecond()).isBetween(2150.0, 2550.0);
+        assertThat(result.wholeRunOperationsPerSecond()).isBetween(2150.0, 2550.0);
     }
 
     @ParameterizedTest
@@ -87,7 +87,7 @@ class EtcdThreadsTest {
                 1);
 
         assertPassed(result);
-        assertThat(result.operationsPerSecond() / cores).isBetween(370.0, 420.0);
+        assertThat(result.wholeRunOperationsPerSecond() / cores).isBetween(370.0, 420.0);
         assertThat(result.machines())
                 .hasSize(3)
                 .allSatisfy(machine -> assertThat(machine.cpu()).isBetween(0.75, 0.9));
@@ -104,7 +104,7 @@ class EtcdThreadsTest {
                 writers(600, "256B"),
                 "runtimeRevision: " + revision);
 
-        assertThat(result.operationsPerSecond() * messagesPerWrite).isBetween(4300.0, 5100.0);
+        assertThat(result.wholeRunOperationsPerSecond() * messagesPerWrite).isBetween(4300.0, 5100.0);
     }
 
     @Test

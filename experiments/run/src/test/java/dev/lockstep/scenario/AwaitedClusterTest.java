@@ -46,7 +46,7 @@ class AwaitedClusterTest {
 
         assertThat(metric(result, "latencyMaxMillis")).isLessThan(10);
         assertThat(metric(result, "operationsPerSecond")).isCloseTo(200, withinPercentage(1));
-        assertThat(result.operationsPerSecond()).isCloseTo(200, withinPercentage(1));
+        assertThat(result.wholeRunOperationsPerSecond()).isCloseTo(200, withinPercentage(1));
         assertThat(metric(result, "downtimeSeconds")).isZero();
         assertThat(result.caveats()).extracting(RunNote::kind).containsExactly(RunNote.Kind.LONG_STARTUP);
     }

@@ -91,7 +91,7 @@ class BulkTransferTest {
                     duration: 5s
                     """.formatted(size));
 
-            assertThat(result.latency().p50Millis()).as(size).isBetween(30.0, 100.0);
+            assertThat(result.wholeRunLatency().p50Millis()).as(size).isBetween(30.0, 100.0);
         }
     }
 

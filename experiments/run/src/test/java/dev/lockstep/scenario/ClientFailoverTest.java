@@ -28,8 +28,8 @@ class ClientFailoverTest {
                         .formatted(operation("500ms", second), operation("4s", first), operation("6s", second)));
 
         assertThat(result.operations().succeeded()).isEqualTo(3);
-        assertThat(result.latency().maxMillis()).isBetween(1000.0, 1100.0);
-        assertThat(result.latency().p50Millis()).isLessThan(10);
+        assertThat(result.wholeRunLatency().maxMillis()).isBetween(1000.0, 1100.0);
+        assertThat(result.wholeRunLatency().p50Millis()).isLessThan(10);
     }
 
     @ParameterizedTest
@@ -41,7 +41,7 @@ class ClientFailoverTest {
                 "workload: {openLoop: {start: 1s, rate: 60}}",
                 "faults: [rollingRestart: {at: 2s, downtime: 200ms, gap: 600ms}]");
 
-        assertThat(result.latency().maxMillis()).isLessThan(100);
+        assertThat(result.wholeRunLatency().maxMillis()).isLessThan(100);
     }
 
     @ParameterizedTest
@@ -49,9 +49,13 @@ class ClientFailoverTest {
     void anExitCostsNoTimeoutButACrashCostsOne(String system) {
         String fault = "clients: 3, faults: [%s: {node: 1, at: 2s}]";
 
-        assertThat(run(system, WRITES, fault.formatted("kill")).latency().maxMillis())
+        assertThat(run(system, WRITES, fault.formatted("kill"))
+                        .wholeRunLatency()
+                        .maxMillis())
                 .isLessThan(100);
-        assertThat(run(system, WRITES, fault.formatted("crash")).latency().maxMillis())
+        assertThat(run(system, WRITES, fault.formatted("crash"))
+                        .wholeRunLatency()
+                        .maxMillis())
                 .isBetween(900.0, 1100.0);
     }
 
@@ -62,7 +66,7 @@ class ClientFailoverTest {
                 "workload: {script: [" + operation("3s", "GET") + "]}",
                 "faults: [partition: {groups: [[0], [1, 2, 3]], at: 1s, lasts: 4s}, kill: {node: 0, at: 2s}]");
 
-        assertThat(result.latency().maxMillis()).isBetween(1000.0, 1010.0);
+        assertThat(result.wholeRunLatency().maxMillis()).isBetween(1000.0, 1010.0);
     }
 
     @Test
@@ -72,7 +76,7 @@ class ClientFailoverTest {
                 "workload: {script: [" + operation("2s", "GET") + "]}",
                 "faults: [kill: {node: 0, at: 2s}]");
 
-        assertThat(result.latency().maxMillis()).isBetween(300.0, 301.0);
+        assertThat(result.wholeRunLatency().maxMillis()).isBetween(300.0, 301.0);
     }
 
     @ParameterizedTest
@@ -84,7 +88,7 @@ class ClientFailoverTest {
                 "workload: {script: [%s, %s]}".formatted(operation("1100ms", "PUT"), operation("5s", "GET")),
                 "faults: [%s: {node: 0, at: 1s, lasts: 2s}]".formatted(fault));
 
-        assertThat(result.latency().minMillis()).isLessThan(20);
+        assertThat(result.wholeRunLatency().minMillis()).isLessThan(20);
     }
 
     @ParameterizedTest
@@ -123,7 +127,7 @@ class ClientFailoverTest {
                 "workload: {script: [{at: 2s, client: 1, kind: PUT, value: a}]}",
                 "faults: [crash: {node: 1, at: 2015ms}]");
 
-        assertThat(result.latency().maxMillis()).isBetween(1000.0, 1200.0);
+        assertThat(result.wholeRunLatency().maxMillis()).isBetween(1000.0, 1200.0);
     }
 
     @ParameterizedTest

@@ -30,9 +30,10 @@ class ClientRegionsTest {
     void requestsStayInTheirRegionFromRevisionSix(String fields) {
         String loaded = fields + ", workload: {openLoop: {rate: 30}}";
 
-        assertThat(Runner.run(inRegions(loaded), 1).latency().p90Millis()).isBetween(0.1, 20.0);
+        assertThat(Runner.run(inRegions(loaded), 1).wholeRunLatency().p90Millis())
+                .isBetween(0.1, 20.0);
         assertThat(Runner.run(inRegions(loaded + ", runtimeRevision: 5"), 1)
-                        .latency()
+                        .wholeRunLatency()
                         .p90Millis())
                 .isGreaterThan(60);
     }
@@ -56,6 +57,6 @@ class ClientRegionsTest {
         Scenario scenario = inRegions(
                 "protocol: gossip, nodes: 6, faults: [{crash: {at: 0.5s, node: 0}}], workload: {openLoop: {rate: 200, operations: {readShare: 0}}}");
 
-        assertThat(Runner.run(scenario, 1).latency().p99Millis()).isLessThan(30);
+        assertThat(Runner.run(scenario, 1).wholeRunLatency().p99Millis()).isLessThan(30);
     }
 }

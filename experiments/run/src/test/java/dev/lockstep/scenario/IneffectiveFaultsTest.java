@@ -136,9 +136,9 @@ class IneffectiveFaultsTest {
             RunResult fewer = Runner.run(
                     quiet.toBuilder().faults(new FaultPlan(effective)).build(), seed);
 
-            assertThat(List.of(fewer.messages(), fewer.latency(), fewer.drops()))
+            assertThat(List.of(fewer.messages(), fewer.wholeRunLatency(), fewer.drops()))
                     .as("seed %d", seed)
-                    .isEqualTo(List.of(all.messages(), all.latency(), all.drops()));
+                    .isEqualTo(List.of(all.messages(), all.wholeRunLatency(), all.drops()));
             removed += all.faults().size() - effective.size();
         }
         assertThat(removed).isGreaterThan(10);

@@ -145,7 +145,7 @@ class LatencyPhasesTest {
         assertThat(phases.stream().mapToDouble(PhaseLatency::meanMillis).sum())
                 .isCloseTo(
                         result.window().requests().latency().meanMillis(),
-                        within(0.001 * result.latency().meanMillis()));
+                        within(0.001 * result.wholeRunLatency().meanMillis()));
     }
 
     @Test

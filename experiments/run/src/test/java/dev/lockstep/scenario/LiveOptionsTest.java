@@ -34,7 +34,7 @@ class LiveOptionsTest {
         RunResult result = run(RAFT.replace("duration: 6s", "duration: 20s")
                 + "checks: {synchronousHop: 30ms}\noverrides: [" + DELAY + "]");
 
-        assertThat(result.latency().p50Millis()).isBetween(15.0, 18.0);
+        assertThat(result.wholeRunLatency().p50Millis()).isBetween(15.0, 18.0);
     }
 
     @ParameterizedTest
@@ -45,7 +45,7 @@ class LiveOptionsTest {
                 faults: [{crash: {nodes: [0, 1, 2], at: %s, restartAfter: 600ms}}]
                 """.formatted(DELAY, crashAt);
 
-        assertThat(run(RAFT + fields).latency().p50Millis()).isBetween(15.0, 18.0);
+        assertThat(run(RAFT + fields).wholeRunLatency().p50Millis()).isBetween(15.0, 18.0);
     }
 
     @Test
@@ -56,7 +56,7 @@ class LiveOptionsTest {
                   - {nodes: [0], from: 700ms, live: true, options: {replication: {batchDelay: 3s}}}
                 """;
 
-        assertThat(run(RAFT + fields).latency().maxMillis()).isBetween(50.0, 310.0);
+        assertThat(run(RAFT + fields).wholeRunLatency().maxMillis()).isBetween(50.0, 310.0);
     }
 
     @Test
@@ -65,8 +65,8 @@ class LiveOptionsTest {
 
         RunResult result = run(groups + "overrides: [" + DELAY.replace("0, 1, 2", "3") + "]");
 
-        assertThat(result.latency().meanMillis()).isBetween(5.0, 10.0);
-        assertThat(result.latency().maxMillis()).isGreaterThan(15);
+        assertThat(result.wholeRunLatency().meanMillis()).isBetween(5.0, 10.0);
+        assertThat(result.wholeRunLatency().maxMillis()).isGreaterThan(15);
     }
 
     @Test

@@ -65,7 +65,7 @@ class MachineFaultsTest {
                 "faults=[{%s: {node: 0, at: 4s, lasts: 5s}}, {%s: {node: 1, at: 4s, lasts: 5s}}]"
                         .formatted(fault, fault));
 
-        assertThat(result.latency().maxMillis()).isGreaterThan(4_500);
+        assertThat(result.wholeRunLatency().maxMillis()).isGreaterThan(4_500);
     }
 
     @Test

@@ -28,11 +28,11 @@ class NodeOverrideTest {
     @Test
     void oneSlowDiskIsMaskedByTheQuorumAndTwoAreNot() {
         assertThat(run("overrides: [{nodes: [2], disk: {fsync: 10ms}}]")
-                        .latency()
+                        .wholeRunLatency()
                         .p50Millis())
                 .isLessThan(2);
         assertThat(run("overrides: [{nodes: [1, 2], disk: {fsync: 10ms}}]")
-                        .latency()
+                        .wholeRunLatency()
                         .p50Millis())
                 .isBetween(11.0, 13.0);
     }
@@ -129,7 +129,7 @@ class NodeOverrideTest {
     void clientsCanBeNearerThanReplicas() {
         RunResult result = run("network: {topology: {mesh: {delay: 20ms, clientDelay: 1ms}}}");
 
-        assertThat(result.latency().p50Millis()).isBetween(42.0, 43.0);
+        assertThat(result.wholeRunLatency().p50Millis()).isBetween(42.0, 43.0);
     }
 
     @ParameterizedTest

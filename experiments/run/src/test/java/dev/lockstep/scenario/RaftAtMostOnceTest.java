@@ -46,7 +46,7 @@ class RaftAtMostOnceTest {
 
         assertThat(result.operations().succeeded())
                 .isEqualTo(result.operations().invoked());
-        assertThat(result.latency().maxMillis()).isLessThan(100);
+        assertThat(result.wholeRunLatency().maxMillis()).isLessThan(100);
     }
 
     @Test
@@ -63,7 +63,7 @@ class RaftAtMostOnceTest {
 
         assertThat(result.operations().abandoned()).isEqualTo(1);
         assertThat(result.operations().succeeded()).isEqualTo(1);
-        assertThat(result.latency().maxMillis()).isBetween(100.0, 150.0);
+        assertThat(result.wholeRunLatency().maxMillis()).isBetween(100.0, 150.0);
     }
 
     @Test

@@ -31,7 +31,7 @@ class RaftWitnessTest {
 
         assertPassed(result);
         assertThat(result.undecided()).isEmpty();
-        assertThat(result.latency().maxMillis()).isBetween(11_500.0, 16_000.0);
+        assertThat(result.wholeRunLatency().maxMillis()).isBetween(11_500.0, 16_000.0);
     }
 
     @Test

@@ -88,16 +88,17 @@ class RunnerTest {
         assertThat(result.virtualSeconds()).isEqualTo(11);
         // 10 s at 1,000 per second: four standard deviations are 400
         assertThat(result.operations().invoked()).isBetween(9_600L, 10_400L);
-        assertThat(result.operations().succeeded()).isEqualTo(result.latency().count());
+        assertThat(result.operations().succeeded())
+                .isEqualTo(result.wholeRunLatency().count());
         assertThat(result.succeededPerSecond()).hasSize(11);
         assertThat(result.succeededPerSecond().stream()
                         .mapToLong(Long::longValue)
                         .sum())
                 .isEqualTo(result.operations().succeeded());
-        assertThat(result.latencyByGroup()).containsOnlyKeys("node 3", "node 4", "node 5", "node 6");
+        assertThat(result.wholeRunLatencyByGroup()).containsOnlyKeys("node 3", "node 4", "node 5", "node 6");
         assertThat(result.messages()).containsOnlyKeys("Request", "Answer");
         // there and back over 250 us each, and the server's time for message in and out
-        assertThat(result.latency().minMillis()).isBetween(0.5, 0.52);
+        assertThat(result.wholeRunLatency().minMillis()).isBetween(0.5, 0.52);
     }
 
     @Test

@@ -127,8 +127,8 @@ class FaultTypeTest {
                 .hasSize(background.size()
                         + (int) FaultPlan.of(example(type)).flattened().count())
                 .allMatch(FaultWindow::hadEffect);
-        assertThat(List.of(with.messages(), with.latency()))
-                .isNotEqualTo(List.of(without.messages(), without.latency()));
+        assertThat(List.of(with.messages(), with.wholeRunLatency()))
+                .isNotEqualTo(List.of(without.messages(), without.wholeRunLatency()));
     }
 
     @ParameterizedTest

@@ -67,7 +67,7 @@ final class BftSmartExampleTest {
         RunResult result = run();
 
         assertPassed(result);
-        assertThat(result.operationsPerSecond()).isPositive();
+        assertThat(result.wholeRunOperationsPerSecond()).isPositive();
         assertThat(run().fingerprint()).isEqualTo(result.fingerprint());
     }
 

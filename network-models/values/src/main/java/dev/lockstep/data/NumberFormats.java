@@ -14,6 +14,9 @@ public final class NumberFormats {
     /** The limit up to which a double represents every integer exactly. */
     private static final double LARGEST_EXACT = 1L << 53;
 
+    /** Smaller numbers have too many zeros to count. */
+    private static final double SMALLEST_PLAIN = 1e-6;
+
     private NumberFormats() {}
 
     /** Returns whether {@code value} is an integer in the exactly representable range. */
@@ -43,7 +46,7 @@ public final class NumberFormats {
 
     /**
      * Formats a number with {@code digits} significant digits, but never rounds away digits before the decimal point.
-     * Returns the empty string for NaN.
+     * A {@linkplain #isTiny tiny} number gets an exponent. Returns the empty string for NaN.
      */
     public static String significant(double value, int digits) {
         if (Double.isNaN(value)) {
@@ -55,8 +58,23 @@ public final class NumberFormats {
         BigDecimal exact = BigDecimal.valueOf(value);
         int integerDigits = exact.precision() - exact.scale();
         BigDecimal rounded = exact.round(new MathContext(Math.max(digits, integerDigits)));
+        if (isTiny(value)) {
+            return rounded.stripTrailingZeros().toString().replace('E', 'e');
+        }
         DecimalFormat format = new DecimalFormat("#,##0.#", DecimalFormatSymbols.getInstance(Locale.ROOT));
         format.setMaximumFractionDigits(Math.max(0, rounded.scale()));
         return format.format(rounded);
+    }
+
+    /** Like {@link #fixed}, but a number below the last decimal place gets three significant digits, so that only zero reads as 0. */
+    public static String fixedOrSmall(double value, int decimals) {
+        return value != 0 && Math.abs(value) < StrictMath.pow(10, -decimals)
+                ? significant(value, 3)
+                : fixed(value, decimals);
+    }
+
+    /** Returns whether a number is so close to zero that it is written with an exponent, as in {@code 1.2e-11}. */
+    public static boolean isTiny(double value) {
+        return value != 0 && Math.abs(value) < SMALLEST_PLAIN;
     }
 }

@@ -2,6 +2,7 @@ package dev.lockstep.data;
 
 import dev.lockstep.node.Internal;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -76,5 +77,15 @@ public final class Suggestions {
         return closest(name, known)
                 .map(other -> "; did you mean " + other + "?")
                 .orElse("");
+    }
+
+    /** Returns the {@code count} known names with the smallest edit distance relative to their length, however large it is. */
+    @Internal
+    public static List<String> nearest(String name, List<String> known, int count) {
+        return known.stream()
+                .sorted(Comparator.comparingDouble(
+                        one -> (double) EditDistance.between(name, one) / Math.max(name.length(), one.length())))
+                .limit(count)
+                .toList();
     }
 }

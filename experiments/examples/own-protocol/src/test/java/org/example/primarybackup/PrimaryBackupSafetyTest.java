@@ -147,7 +147,7 @@ class PrimaryBackupSafetyTest {
             """);
         Metric longestWait = Metrics.of("primary-backup", "longestUnservedSeconds");
         for (long seed = 1; seed <= 5; seed++) {
-            assertThat(Metrics.value(Runner.run(crashed, seed), longestWait).orElseThrow())
+            assertThat(Runner.run(crashed, seed).value(longestWait).orElseThrow())
                     .as("longest wait of a client with seed %d", seed)
                     .isLessThan(0.3);
         }

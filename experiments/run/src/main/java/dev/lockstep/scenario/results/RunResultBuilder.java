@@ -114,6 +114,7 @@ public final class RunResultBuilder {
     RunResultBuilder() {}
 
     /** Implements {@link RealResult#asRunResult}. */
+    @SuppressWarnings("deprecation") // copies every component
     public static RunResult from(RealResult real) {
         RunResultBuilder result = new RunResultBuilder();
         result.scenario = real.scenario();

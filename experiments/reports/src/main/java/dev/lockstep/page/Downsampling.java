@@ -1,0 +1,95 @@
+package dev.lockstep.page;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/**
+ * Reduces a chart to the rows of a readable table. It divides each series into equal buckets, and retains the minimum, the maximum
+ * and the first gap of each, and both ends of the series. Series with the same coordinates retain the same ones, so that they share rows.
+ */
+final class Downsampling {
+
+    private static final int MAX_ROWS = 80;
+
+    /** The rows that a series may have, however many series there are. */
+    private static final int MIN_ROWS = 20;
+
+    private Downsampling() {}
+
+    /** Returns the reduced chart. Categories are never omitted. */
+    static Chart of(Chart chart) {
+        if (chart.x().hasCategories() || chart.y().hasCategories()) {
+            return chart;
+        }
+        Map<List<Double>, List<Series>> groups = new LinkedHashMap<>();
+        chart.plotted()
+                .forEach(one -> groups.computeIfAbsent(coordinates(one), unseen -> new ArrayList<>())
+                        .add(one));
+        int rows = Math.max(
+                MIN_ROWS,
+                MAX_ROWS / Math.max(1, groups.size() > 1 ? chart.plotted().size() : 1));
+        Map<List<Double>, BitSet> retained = new LinkedHashMap<>();
+        groups.forEach((coordinates, group) -> {
+            if (coordinates.size() > rows) {
+                retained.put(coordinates, select(group, rows));
+            }
+        });
+        List<Series> series = new ArrayList<>();
+        for (Series one : chart.series()) {
+            BitSet indexes = one.form().isMark() ? null : retained.get(coordinates(one));
+            series.add(
+                    indexes == null
+                            ? one
+                            : new Series(
+                                    one.name(),
+                                    one.form(),
+                                    indexes.stream().mapToObj(one.points()::get).toList(),
+                                    one.tone()));
+        }
+        return new Chart(chart.title(), chart.x(), chart.y(), series, chart.bands());
+    }
+
+    private static List<Double> coordinates(Series series) {
+        return series.points().stream().map(Point::x).toList();
+    }
+
+    /** Uses the most buckets whose extremes fit in the rows, but at least one. */
+    private static BitSet select(List<Series> group, int rows) {
+        BitSet indexes = new BitSet();
+        int buckets = rows / 2;
+        do {
+            indexes.clear();
+            for (Series series : group) {
+                addExtremes(series.points(), buckets, indexes);
+            }
+            buckets--;
+        } while (buckets > 0 && indexes.cardinality() > rows);
+        return indexes;
+    }
+
+    private static void addExtremes(List<Point> points, int buckets, BitSet indexes) {
+        indexes.set(0);
+        indexes.set(points.size() - 1);
+        Comparator<Integer> byValue =
+                Comparator.comparingDouble(index -> points.get(index).y());
+        for (int bucket = 0; bucket < buckets; bucket++) {
+            int from = bucket * points.size() / buckets;
+            int until = (bucket + 1) * points.size() / buckets;
+            List<Integer> present = IntStream.range(from, until)
+                    .filter(index -> !Double.isNaN(points.get(index).y()))
+                    .boxed()
+                    .toList();
+            present.stream().min(byValue).ifPresent(indexes::set);
+            present.stream().max(byValue).ifPresent(indexes::set);
+            IntStream.range(from, until)
+                    .filter(index -> Double.isNaN(points.get(index).y()))
+                    .findFirst()
+                    .ifPresent(indexes::set);
+        }
+    }
+}
