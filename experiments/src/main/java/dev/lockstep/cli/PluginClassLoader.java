@@ -9,6 +9,7 @@ import dev.lockstep.network.LinkModel;
 import dev.lockstep.node.Internal;
 import dev.lockstep.probe.Probed;
 import dev.lockstep.probe.Probes;
+import dev.lockstep.protocol.Metric;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.Protocols;
@@ -149,7 +150,7 @@ public final class PluginClassLoader extends URLClassLoader implements Probed {
     /**
      * Validates the loaded protocols before the command starts.
      *
-     * @throws InvalidInputException if the paths provide no protocol, experiment, controller, link model or invariant
+     * @throws InvalidInputException if the paths provide no protocol, experiment, controller, link model, invariant or metric
      * @throws LinkageError if a protocol was built for an incompatible version of Java or Lockstep
      */
     void requireProtocol() {
@@ -159,7 +160,7 @@ public final class PluginClassLoader extends URLClassLoader implements Probed {
                     "must contain a protocol: a file META-INF/services/" + Protocol.class.getName()
                             + " that names its class; or a class that implements " + Controller.class.getName() + ", "
                             + LinkModel.class.getName() + " or "
-                            + Invariant.class.getName());
+                            + Invariant.class.getName() + "; or a constant of type Metric");
         }
         for (Protocol<?> protocol : Protocols.all()) {
             for (Method method : protocol.getClass().getMethods()) {
@@ -267,6 +268,7 @@ public final class PluginClassLoader extends URLClassLoader implements Probed {
         return files().stream()
                         .anyMatch(location -> ClassFiles.anyRefersTo(Controller.class, location)
                                 || ClassFiles.anyRefersTo(CatalogEntry.class, location)
+                                || ClassFiles.anyRefersTo(Metric.class, location)
                                 || ClassFiles.anyRefersTo(LinkModel.class, location))
                 || files().stream()
                         .flatMap(main -> Stream.concat(Stream.of(main), ClassFiles.testClassesNextTo(main).stream()))

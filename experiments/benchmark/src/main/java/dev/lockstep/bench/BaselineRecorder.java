@@ -80,7 +80,7 @@ public final class BaselineRecorder implements SweepSink {
                     null);
             cases.add(GateChoice.withDefault(one, metrics));
         }
-        return Baseline.of(plan.seeds(), cases, costs, !threaded.isEmpty());
+        return Baseline.of(plan.seeds(), cases, costs, !threaded.isEmpty()).withAdded(plan.addedMetrics());
     }
 
     private Set<String> protocolsThatDependOnJdk() {

@@ -1,5 +1,6 @@
 package dev.lockstep.comparison;
 
+import dev.lockstep.metric.StoredMetric;
 import dev.lockstep.metric.WindowMetrics;
 import dev.lockstep.protocol.Metric;
 import java.util.ArrayList;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Keeps a change in the definition of a metric from appearing as a difference between two stored sweeps. */
@@ -20,7 +22,14 @@ final class Redefinitions {
 
     private final Set<String> differingInIdenticalRuns = new TreeSet<>();
 
+    /** Whether each metric that the user added to both sweeps has the same revision in them. */
+    private final Map<String, Boolean> added = new TreeMap<>();
+
     Redefinitions(StoredSide first, StoredSide other) {
+        List<StoredMetric> others = other.sweep().added();
+        first.sweep().added().stream()
+                .filter(metric -> others.stream().map(StoredMetric::name).anyMatch(metric.name()::equals))
+                .forEach(metric -> added.put(metric.name(), metric.isIn(others)));
         arm = other.folder().toString();
         usesWholeRuns = first.sweep().predatesWindow() != other.sweep().predatesWindow();
         isSameVersion = first.sweep().hasReleaseOf(other.sweep());
@@ -48,6 +57,9 @@ final class Redefinitions {
 
     boolean isComparable(Metric metric) {
         String name = metric.name();
+        if (added.containsKey(name)) {
+            return added.get(name) && !differingInIdenticalRuns.contains(name);
+        }
         boolean lacksCounterpart = usesWholeRuns && WindowMetrics.dependsOnWindow(name) && !hasCounterpart(metric);
         return isSameVersion
                 || metric.revision() == 0
@@ -57,7 +69,9 @@ final class Redefinitions {
     List<Caveat> caveats(List<Metric> metrics) {
         Map<String, List<String>> byText = new LinkedHashMap<>();
         metrics.stream()
-                .filter(metric -> !isSameVersion && metric.revision() > 0)
+                .filter(metric -> added.containsKey(metric.name())
+                        ? !isComparable(metric)
+                        : (!isSameVersion && metric.revision() > 0))
                 .forEach(metric -> byText.computeIfAbsent(text(metric), first -> new ArrayList<>())
                         .add(metric.name()));
         List<Caveat> caveats = new ArrayList<>();

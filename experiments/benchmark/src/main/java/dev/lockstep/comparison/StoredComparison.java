@@ -5,6 +5,7 @@ import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.MetricValues;
+import dev.lockstep.metric.StoredMetric;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.scenario.DefaultRate;
@@ -23,6 +24,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -98,6 +100,10 @@ public final class StoredComparison {
     public MetricRegistry metrics() {
         return byProtocol.values().stream()
                 .reduce(MetricRegistry.common(), MetricRegistry::and)
+                .with(Stream.of(other, first)
+                        .flatMap(side -> side.sweep().added().stream())
+                        .map(StoredMetric::description)
+                        .toList())
                 .withReported(measures());
     }
 

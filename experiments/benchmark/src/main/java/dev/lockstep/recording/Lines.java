@@ -10,7 +10,9 @@ import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.WindowMetrics;
 import dev.lockstep.node.RecordClass;
 import dev.lockstep.protocol.LowerBound;
+import dev.lockstep.protocol.Metric;
 import dev.lockstep.scenario.CheckStatus;
+import dev.lockstep.scenario.MetricSelection;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.RunResult;
@@ -141,6 +143,10 @@ final class Lines {
         finite.put(
                 RunLine.METRICS_REVISION,
                 revisions.values().stream().mapToDouble(Integer::doubleValue).sum());
+        for (Metric metric : MetricSelection.of(scenario).added()) {
+            finite.put(RunLine.ADDED + metric.unit() + "." + metric.direction() + "." + metric.name(), (double)
+                    metric.revision());
+        }
         if (listsRevisions) {
             revisions.forEach((name, revision) -> finite.put(RunLine.REVISION + name, revision.doubleValue()));
         }

@@ -68,6 +68,10 @@ public record RunLine(
     @Internal
     public static final String REVISION = "revision.";
 
+    /** Precedes {@code UNIT.DIRECTION.name} in a figure with the revision of a metric that the user added. Each of its runs has it. */
+    @Internal
+    public static final String ADDED = REVISION + "added.";
+
     /** Precedes the name of a metric in a figure that is 1 if its value is only a lower bound, and absent otherwise. */
     @Internal
     public static final String LOWER_BOUND = "lowerBound.";

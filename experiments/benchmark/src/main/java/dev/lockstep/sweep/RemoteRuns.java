@@ -2,11 +2,14 @@ package dev.lockstep.sweep;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Throwables;
+import dev.lockstep.check.FailedCode;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.metric.MetricConstants;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.Catalog;
 import dev.lockstep.scenario.CatalogEntry;
+import dev.lockstep.scenario.MetricSelection;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.store.LockstepVersion;
@@ -27,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class RemoteRuns implements RunExecutor {
 
     private static final String FAILURE = "failure";
+    private static final String REJECTION = "rejection";
 
     /** The target duration of a request: long enough to amortize its overhead, short enough to stay responsive. */
     private static final double REQUEST_SECONDS = 0.5;
@@ -73,6 +77,9 @@ public final class RemoteRuns implements RunExecutor {
     }
 
     private SweepRun read(JsonNode response) {
+        if (response.has(REJECTION)) {
+            throw new InvalidInputException(response.path(REJECTION).asText());
+        }
         JsonNode failure = response.path(FAILURE);
         if (failure.isTextual()) {
             String trace = failure.textValue();
@@ -99,6 +106,7 @@ public final class RemoteRuns implements RunExecutor {
         request.put("parameters", cell.parameters());
         request.put("scenarioHash", cell.scenarioHash());
         request.put("scenario", cell.scenario());
+        request.put("metrics", MetricSelection.of(cell.scenario()).constants().values());
         request.put("experiment", plan.choice().experiment());
         return LockstepMapper.json().write(request);
     }
@@ -129,7 +137,12 @@ public final class RemoteRuns implements RunExecutor {
                 seconds += ended.result().wallSeconds();
             }
         } catch (RuntimeException | StackOverflowError e) {
-            lines.add(LockstepMapper.json().write(Map.of(FAILURE, Throwables.getStackTraceAsString(e))));
+            Throwable rejection = FailedCode.rejection(e);
+            lines.add(LockstepMapper.json()
+                    .write(
+                            rejection == null
+                                    ? Map.of(FAILURE, Throwables.getStackTraceAsString(e))
+                                    : Map.of(REJECTION, String.valueOf(rejection.getMessage()))));
         }
         return lines.toString();
     }
@@ -154,10 +167,14 @@ public final class RemoteRuns implements RunExecutor {
                 .properties()
                 .forEach(
                         field -> parameters.put(field.getKey(), field.getValue().textValue()));
+        MetricSelection metrics = MetricSelection.NONE;
+        for (JsonNode constant : fields.path("metrics")) {
+            metrics = MetricConstants.with(metrics, constant.asText());
+        }
         return new Cell(
                 fields.path("cell").intValue(),
                 parameters,
-                ScenarioTree.of(fields.path("scenario")).bind(),
+                metrics.applyTo(ScenarioTree.of(fields.path("scenario")).bind()),
                 fields.path("scenarioHash").textValue());
     }
 }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the rows of {@code runs.csv}. */
@@ -70,6 +71,12 @@ final class RunsCsvRow {
         columns.addAll(ANNOTATIONS);
         columns.addAll(appended);
         return new ArrayList<>(columns);
+    }
+
+    static List<String> otherThanMetrics(SweepPlan plan) {
+        return Stream.of(List.of("cell"), plan.axes().stream().map(Axis::path).toList(), PROVENANCE, ANNOTATIONS)
+                .flatMap(List::stream)
+                .toList();
     }
 
     /** Returns the values of a run by column name. */

@@ -58,7 +58,7 @@ final class RunEvaluator implements Evaluator {
 
     @Override
     public @Nullable Evaluation evaluate(Setting setting, Seeds seeds) {
-        Scenario scenario = setting.applyTo(source);
+        Scenario scenario = setting.applyTo(source, plan);
         Tally tally = new Tally(scenario);
         boolean isComplete = run(List.of(setting), seeds, tally::add);
         // a failed check counts even if the remaining runs were cancelled
@@ -67,7 +67,7 @@ final class RunEvaluator implements Evaluator {
 
     @Override
     public void validate(Setting setting) {
-        Thresholds.parse(plan.bounds(), MetricRegistry.of(setting.applyTo(source)));
+        Thresholds.parse(plan.bounds(), MetricRegistry.of(setting.applyTo(source, plan)));
     }
 
     /** Runs the settings in parallel. */
@@ -87,7 +87,7 @@ final class RunEvaluator implements Evaluator {
     /** Runs the settings within the budget, and returns whether all runs completed. */
     private boolean run(List<Setting> settings, Seeds seeds, Consumer<SweepRun> results) {
         Arms arms = new Arms();
-        settings.forEach(setting -> arms.add(setting.text(), setting.applyTo(source)));
+        settings.forEach(setting -> arms.add(setting.text(), setting.applyTo(source, plan)));
         SweepExecution execution = arms.prepare(seeds, workers);
         try (SearchBudget.ActiveRuns active = budget.watch(execution::stop)) {
             return execution

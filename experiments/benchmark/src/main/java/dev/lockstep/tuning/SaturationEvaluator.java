@@ -56,12 +56,12 @@ final class SaturationEvaluator implements Evaluator {
 
     @Override
     public void validate(Setting setting) {
-        plan.saturation(setting.applyTo(source), plan.seeds());
+        plan.saturation(setting.applyTo(source, plan), plan.seeds());
     }
 
     @Override
     public @Nullable Evaluation evaluate(Setting setting, Seeds seeds) {
-        SaturationPlan saturation = plan.saturation(setting.applyTo(source), seeds);
+        SaturationPlan saturation = plan.saturation(setting.applyTo(source, plan), seeds);
         Evaluation own = atOwnRate.evaluate(setting, seeds);
         if (own == null) {
             return null;

@@ -2,6 +2,7 @@ package dev.lockstep.tuning;
 
 import com.google.common.collect.ImmutableMap;
 import dev.lockstep.node.Internal;
+import dev.lockstep.scenario.MetricSelection;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import java.util.ArrayList;
@@ -49,6 +50,11 @@ public record Setting(Map<String, String> changes) {
     /** Applies the changes to a scenario and binds the result. */
     Scenario applyTo(ScenarioTree source) {
         return source.with(assignments()).bind();
+    }
+
+    /** Like {@link #applyTo(ScenarioTree)}, with the metrics that the plan measures. */
+    Scenario applyTo(ScenarioTree source, TuningPlan plan) {
+        return MetricSelection.of(plan.scenario()).applyTo(applyTo(source));
     }
 
     /** Returns the changes in {@code --set} syntax. */

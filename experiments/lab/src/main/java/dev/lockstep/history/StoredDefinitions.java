@@ -23,7 +23,7 @@ final class StoredDefinitions {
     private static final String RECORDED = """
         SELECT DISTINCT r.protocol, total.value, f.name, f.value
         FROM figures f JOIN figures total USING (run) JOIN stored.run r USING (run)
-        WHERE starts_with(f.name, ?) AND total.name = ? ORDER BY ALL
+        WHERE starts_with(f.name, ?) AND NOT starts_with(f.name, ?) AND total.name = ? ORDER BY ALL
         """;
 
     private record Key(String protocol, int sum) {}
@@ -37,6 +37,7 @@ final class StoredDefinitions {
                         .put(row.getString(3).substring(RunLine.REVISION.length()), (int) row.getDouble(4)),
                 RECORDED,
                 RunLine.REVISION,
+                RunLine.ADDED,
                 RunLine.METRICS_REVISION);
     }
 

@@ -49,11 +49,16 @@ final class TrendQueries {
                 count(*) AS runs, count(*) FILTER (NOT held) AS failed,
                 sum(cpu_seconds) AS cpu, (sum(events) FILTER (cpu_seconds IS NOT NULL))::DOUBLE AS events
             FROM wanted GROUP BY ALL
+        ), superseded AS (
+            SELECT run, array_to_string(string_split(name, '.')[5:], '.') AS metric
+            FROM wanted JOIN figures USING (run) WHERE starts_with(name, '$added')
+            QUALIFY value < max(value) OVER (PARTITION BY scenario, parameters, clock, metric)
         ), metrics AS (
             SELECT scenario, parameters, clock, hash, period, revision, name,
                 count(*) AS present, sum(value) AS total, min(value) AS low, max(value) AS high
             FROM wanted JOIN figures f USING (run)
             WHERE NOT (is_search AND EXISTS (FROM figures b WHERE b.run = f.run AND b.name = '$bound' || f.name))
+                AND NOT EXISTS (FROM superseded o WHERE o.run = f.run AND f.name IN (o.metric, '$bound' || o.metric))
             GROUP BY ALL
         )
         SELECT * FROM batches LEFT JOIN metrics USING (scenario, parameters, clock, hash, period, revision)
@@ -87,6 +92,7 @@ final class TrendQueries {
         HistoryFilter.Condition condition = filter.onRuns();
         String sql = BATCHES.replace("$period", period.name().toLowerCase(Locale.ROOT))
                 .replace("$revision", RunLine.METRICS_REVISION)
+                .replace("$added", RunLine.ADDED)
                 .replace("$bound", RunLine.LOWER_BOUND)
                 .replace("$filter", condition.sql());
         Map<Label, Map<String, List<Batch>>> labels = new LinkedHashMap<>();
@@ -123,7 +129,9 @@ final class TrendQueries {
             batches.add(batch);
         }
         String name = row.getString("name");
-        if (name != null && !name.equals(RunLine.METRICS_REVISION) && !name.startsWith(RunLine.REVISION)) {
+        if (name != null
+                && !name.equals(RunLine.METRICS_REVISION)
+                && (!name.startsWith(RunLine.REVISION) || name.startsWith(RunLine.ADDED))) {
             batch.values()
                     .put(
                             name,

@@ -4,10 +4,12 @@ import com.google.common.collect.Maps;
 import dev.lockstep.metric.CommonMetrics;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.MetricValues;
+import dev.lockstep.metric.StoredMetric;
 import dev.lockstep.metric.WindowMetrics;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.recording.RunLine;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -54,12 +56,39 @@ final class TrendSeries {
     /** Creates a series. For the probes of a search, a period's value is the best one rather than the mean. */
     TrendSeries(List<Batch> batches, MetricRegistry metrics, boolean isSearch) {
         this.isSearch = isSearch;
-        this.metrics = metrics.withReported(batches.stream()
-                .flatMap(batch -> batch.values().keySet().stream())
-                .toList());
+        this.metrics = metrics.with(addedMetrics(batches))
+                .withReported(batches.stream()
+                        .flatMap(batch -> batch.values().keySet().stream())
+                        .toList());
         batches.forEach(batch -> periods.computeIfAbsent(batch.period(), first -> new ArrayList<>())
                 .add(batch));
         latest = Collections.max(batches, Comparator.comparing(Batch::period).thenComparingInt(Batch::revision));
+    }
+
+    /** Returns the latest description of each metric that the user added, and notes those that have several revisions. */
+    private Collection<Metric> addedMetrics(List<Batch> batches) {
+        Map<String, Metric> added = new TreeMap<>();
+        batches.stream()
+                .sorted(Comparator.comparing(Batch::period))
+                .forEach(batch -> batch.values().forEach((figure, revisions) -> {
+                    if (figure.startsWith(RunLine.ADDED)) {
+                        String[] parts =
+                                figure.substring(RunLine.ADDED.length()).split("\\.", 3);
+                        Metric metric = new StoredMetric(
+                                        parts[2],
+                                        Metric.Unit.valueOf(parts[0]),
+                                        Metric.Direction.valueOf(parts[1]),
+                                        (int) revisions.max(),
+                                        null)
+                                .description();
+                        Metric earlier = added.put(metric.name(), metric);
+                        if (revisions.min() < revisions.max()
+                                || (earlier != null && earlier.revision() != metric.revision())) {
+                            redefined.add(metric.name());
+                        }
+                    }
+                }));
+        return added.values();
     }
 
     Trend trend(String scenario, SortedMap<String, String> parameters, String clock, List<String> measures) {
@@ -120,7 +149,7 @@ final class TrendSeries {
         Map<String, Values> merged = new TreeMap<>();
         for (Batch batch : batches) {
             batch.values().forEach((name, values) -> {
-                if (name.startsWith(RunLine.LOWER_BOUND)) {
+                if (name.startsWith(RunLine.LOWER_BOUND) || name.startsWith(RunLine.ADDED)) {
                     return;
                 }
                 if (isComparable(batch, metrics.require(name), values)) {

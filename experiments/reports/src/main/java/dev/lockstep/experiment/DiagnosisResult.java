@@ -63,7 +63,7 @@ public final class DiagnosisResult extends StudyResult<DiagnosisResult> {
     /** Diagnoses for a metric, or for the default goal if it is null. */
     static DiagnosisResult run(Setup setup, @Nullable Metric metric, boolean isMaximized) {
         setup.requireOnly("diagnose", Setup.Setting.PARALLEL);
-        Scenario scenario = Searches.scenario(setup);
+        Scenario scenario = Searches.scenario(setup, metric);
         Seeds seeds = setup.seedsOrFirst(BottleneckAnalysis.defaultSeeds(scenario));
         if (seeds.count() < 2) {
             throw new IllegalArgumentException("seeds=" + seeds.text() + " must be at least two seeds for diagnose");

@@ -62,7 +62,7 @@ final class RealCellRunner {
         Optional<String> whyUnprobed = HeapProbing.whyOmitted(
                 scenario,
                 false,
-                Stream.concat(thresholds.metrics().stream(), setup.metrics.stream())
+                Stream.concat(thresholds.metrics().stream(), setup.metrics().stream())
                         .toList());
         procedure = new RealProcedure(
                 scenario,
@@ -78,7 +78,7 @@ final class RealCellRunner {
         try {
             RealCellRunner runner = new RealCellRunner(cell, seeds, setup, options);
             runner.requireSupported();
-            runner.requireMeasurable(setup.metrics);
+            runner.requireMeasurable(setup.metrics());
             if (options.directory != null) {
                 delete(newDirectory(options.directory));
             }

@@ -37,7 +37,7 @@ public final class RealThreadsResult extends StudyResult<RealThreadsResult> {
         this.grid = setup.grid;
         this.cells = cells;
         this.registry = registry;
-        this.outcome = RealOutcome.of(cells, thresholds, setup.metrics, registry);
+        this.outcome = RealOutcome.of(cells, thresholds, setup.metrics(), registry);
     }
 
     static RealThreadsResult run(Setup setup, RealThreads options) {
@@ -47,11 +47,14 @@ public final class RealThreadsResult extends StudyResult<RealThreadsResult> {
                 Setup.Setting.COMPARE_WITH,
                 Setup.Setting.MEASURE,
                 Setup.Setting.THRESHOLD);
-        SweepPlan plan = setup.grid.prepare(setup.seedsOrFirst(1), 1).plan();
+        SweepPlan plan = setup.grid
+                .prepare(setup.seedsOrFirst(1), 1)
+                .measuring(setup.selection())
+                .plan();
         MetricRegistry registry = plan.cells().stream()
                 .map(cell -> MetricRegistry.ofReal(cell.scenario()))
                 .reduce(MetricRegistry.common(), MetricRegistry::and);
-        setup.metrics.forEach(registry::require);
+        setup.requireComputed(plan, registry);
         RealGridRunner runner = new RealGridRunner(plan, setup, options);
         Thresholds thresholds = Thresholds.parse(RealCellRunner.THRESHOLD, setup.thresholds, registry);
         RealThreadsResult result = new RealThreadsResult(setup, runner.run(thresholds), registry, thresholds);

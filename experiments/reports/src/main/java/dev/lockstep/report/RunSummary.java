@@ -1,6 +1,7 @@
 package dev.lockstep.report;
 
 import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.metric.MetricValues;
 import dev.lockstep.node.Internal;
 import dev.lockstep.page.Block;
 import dev.lockstep.page.Fact;
@@ -9,6 +10,7 @@ import dev.lockstep.page.Preformatted;
 import dev.lockstep.runlog.RunLog;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
+import dev.lockstep.scenario.MetricSelection;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Violation;
@@ -97,6 +99,9 @@ public record RunSummary(@Nullable Scenario scenario, RunResult result, RunDetai
     private void addAnswer(Summary summary, MetricRegistry metrics, Timeline timeline) {
         summary.textOnly(RunLogReport.checks(checks(), CheckStatus.PASSED));
         summary.textOnly(GAP).textOnly(facts(result)).textOnly(outcomes(result));
+        if (scenario != null) {
+            addSelected(summary, metrics, MetricSelection.of(scenario).names());
+        }
         if (hasOperations(result)) {
             summary.textOnly(GAP).textOnly(new Preformatted("", String.join("\n", timeline.chart(result.faults()))));
         } else {
@@ -113,6 +118,21 @@ public record RunSummary(@Nullable Scenario scenario, RunResult result, RunDetai
         summary.excerpt(
                 Math.min(Timeline.MAX_FAULTS, FaultRows.of(result.faults()).size()),
                 rows -> timeline.faults(result.faults(), rows));
+    }
+
+    private void addSelected(Summary summary, MetricRegistry metrics, List<String> names) {
+        TextTable table = new TextTable().text("selected metric").figures("value");
+        for (String name : metrics.resolve(names)) {
+            Number value = MetricValues.of(result).get(name);
+            table.row(
+                    new MetricLabels(metrics).title(name),
+                    value == null
+                            ? "not measured"
+                            : ReportNumbers.above(value) + ReportNumbers.of(value.doubleValue()));
+        }
+        if (!table.isEmpty()) {
+            summary.answer(table);
+        }
     }
 
     private static boolean hasOperations(RunResult result) {

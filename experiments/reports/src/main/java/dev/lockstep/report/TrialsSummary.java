@@ -2,6 +2,7 @@ package dev.lockstep.report;
 
 import dev.lockstep.measure.Access;
 import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.metric.MetricValues;
 import dev.lockstep.node.Internal;
 import dev.lockstep.page.Chart;
 import dev.lockstep.page.ChartAxis;
@@ -15,6 +16,7 @@ import dev.lockstep.protocol.Metric;
 import dev.lockstep.runlog.RunLog;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
+import dev.lockstep.scenario.MetricSelection;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.sweep.Estimate;
@@ -101,6 +103,18 @@ public record TrialsSummary(@Nullable Scenario scenario, TrialsReport report, Li
         if (shown.isEmpty()) {
             RunHeadlines.names(metrics, report.measures().keySet())
                     .forEach(name -> shown.computeIfAbsent(name, report.measures()::get));
+        }
+        for (String name : metrics.resolve(
+                scenario == null ? List.of() : MetricSelection.of(scenario).names())) {
+            List<Measured> values = results.stream()
+                    .flatMap(trial -> Stream.ofNullable(MetricValues.of(trial).get(name)))
+                    .map(Measured::of)
+                    .toList();
+            if (values.isEmpty()) {
+                summary.findings(List.of(name + " was not measured in any trial"));
+            } else {
+                shown.putIfAbsent(name, Spread.ofObservations(values));
+            }
         }
         List<String> statistics =
                 report.trials() < TRIALS_FOR_P99 ? List.of("min", "p50", "max") : List.of("min", "p50", "p99", "max");

@@ -11,6 +11,7 @@ import dev.lockstep.protocol.Metric;
 import dev.lockstep.protocol.Milestones;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.scenario.Deployment;
+import dev.lockstep.scenario.MetricSelection;
 import dev.lockstep.scenario.ProcessMetric;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.RunResult;
@@ -68,7 +69,58 @@ public final class MetricRegistry {
                         .toList())
                 .with(scenario.clients() == 0 ? List.of() : ofPhases(deployment))
                 .with(names.contains(NodeFailureMeasure.NAME) ? List.of(CommonMetrics.NODE_FAILURES) : List.of())
-                .withReported(names);
+                .withReported(names)
+                .withAdded(scenario);
+    }
+
+    /** Adds the selected metrics, except those whose events the protocol does not have. */
+    private MetricRegistry withAdded(Scenario scenario) {
+        MetricRegistry all = this;
+        for (Metric metric : MetricSelection.of(scenario).added()) {
+            if (isListedBy(scenario.deployment().protocol(), metric)) {
+                continue;
+            }
+            for (String name : spellings(List.of(metric))) {
+                if (all.find(name).isPresent() || ResourceMetrics.isResource(name)) {
+                    throw MetricSelection.taken(name);
+                }
+            }
+            if (MetricSelection.whyAbsent(metric, scenario).isEmpty()) {
+                all = all.with(List.of(metric));
+            }
+        }
+        return all;
+    }
+
+    /** If a protocol creates its signals again in each call, only their descriptions can be compared. */
+    private static boolean isListedBy(Protocol<?> protocol, Metric metric) {
+        return protocol.metrics().stream()
+                .filter(metric::equals)
+                .anyMatch(own -> MetricSelection.isSame(own, metric)
+                        || protocol.metrics().stream().noneMatch(again -> MetricSelection.isSame(own, again)));
+    }
+
+    /** Returns the scenario with a selection of metrics, of which its runs must be able to record the added ones. */
+    @Internal
+    public static Scenario measuring(Scenario scenario, MetricSelection selection) {
+        Scenario measured = selection.applyTo(scenario);
+        if (!selection.added().isEmpty()) {
+            of(measured).requireComputed(selection.added(), measured);
+        }
+        return measured;
+    }
+
+    /** Rejects a metric that this registry lacks, and explains why for one of its scenarios. */
+    @Internal
+    public void requireComputed(List<Metric> metrics, Scenario example) {
+        for (Metric metric : metrics) {
+            if (find(metric.name()).isEmpty()) {
+                throw new InvalidInputException("metric=" + metric + " cannot be computed: "
+                        + MetricSelection.whyAbsent(metric, example)
+                                .orElse("protocol " + example.protocol()
+                                        + " does not report it. Define a metric of your own with Signal"));
+            }
+        }
     }
 
     /** Returns the registry for the runs of a scenario on real threads or processes, which also measure resources. */
@@ -146,7 +198,9 @@ public final class MetricRegistry {
      * other aggregation is a new definition.
      */
     private static Metric grouped(Metric metric) {
-        return metric.aggregation() == Metric.Aggregation.MEAN ? metric : metric.revised(metric.revision() + 1);
+        return metric.aggregation() == Metric.Aggregation.MEAN || metric.recipe() != null
+                ? metric
+                : metric.revised(metric.revision() + 1);
     }
 
     private static <O extends Record> List<Metric> ofPhases(Deployment<O> deployment) {

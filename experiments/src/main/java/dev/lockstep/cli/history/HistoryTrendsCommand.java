@@ -11,6 +11,7 @@ import dev.lockstep.history.HistoryStore;
 import dev.lockstep.history.Period;
 import dev.lockstep.history.Trend;
 import dev.lockstep.history.TrendAlert;
+import dev.lockstep.metric.MetricConstants;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.report.TrendReport;
 import dev.lockstep.report.TrendsPage;
@@ -96,6 +97,7 @@ public final class HistoryTrendsCommand extends Subcommand {
         List<Trend> trends;
         try (HistoryStore store = session.openHistory()) {
             MetricRegistry metrics = store.metrics();
+            measures = MetricConstants.select(measures, () -> metrics).names();
             shown = measures.isEmpty()
                     ? Trend.USUAL_MEASURES
                     : measures.stream()

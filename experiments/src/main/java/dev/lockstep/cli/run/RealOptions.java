@@ -1,9 +1,11 @@
 package dev.lockstep.cli.run;
 
 import dev.lockstep.cli.CommandSession;
+import dev.lockstep.cli.MeasureOption;
 import dev.lockstep.cli.SeedOption;
 import dev.lockstep.cli.SetOption;
 import dev.lockstep.cli.ThresholdOption;
+import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.scenario.Scenario;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +32,9 @@ final class RealOptions {
     final ThresholdOption thresholds = new ThresholdOption();
 
     @Mixin
+    private final MeasureOption measures = new MeasureOption();
+
+    @Mixin
     final SeedOption seed = new SeedOption();
 
     @Mixin
@@ -45,6 +50,6 @@ final class RealOptions {
 
     /** Returns the scenario with all overrides applied. */
     Scenario scenario(CommandSession session) {
-        return times.shortened(changes.changed(scenario, seed), session);
+        return measures.applyTo(times.shortened(changes.changed(scenario, seed), session), MetricRegistry::ofReal);
     }
 }

@@ -57,7 +57,8 @@ public final class BaselineSaveCommand extends Subcommand {
         place.requireWritable();
         int repeat = repetition.count(0);
         BenchSuite suite = selection.suite().withoutAlone();
-        SweepExecution execution = selection.execution(suite);
+        SweepExecution cases = selection.execution(suite);
+        SweepExecution execution = cases.measuring(gate.selection(cases.plan()));
 
         GateChoice choice = gate.choice(execution.plan());
 

@@ -59,7 +59,8 @@ public final class DiagnoseCommand extends Subcommand {
 
     @Override
     protected int execute() {
-        Scenario changed = changes.changed(scenario);
+        Scenario given = changes.changed(scenario);
+        Scenario changed = goal == null ? given : goal.measuredIn(given);
         Seeds chosen = seeds == null ? Seeds.range(1, BottleneckAnalysis.defaultSeeds(changed)) : Seeds.parse(seeds);
         DiagnosisTask task =
                 new DiagnosisTask(changed, chosen, goal == null ? null : goal.of(changed), workers.count());

@@ -2,6 +2,8 @@ package dev.lockstep.cli.study;
 
 import dev.lockstep.bench.GateChoice;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.metric.MetricConstants;
+import dev.lockstep.scenario.MetricSelection;
 import dev.lockstep.sweep.SweepPlan;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,10 +24,14 @@ final class GateOptions {
     @Option(names = "--all-metrics", description = "Gate on every metric.")
     private boolean isAll;
 
+    MetricSelection selection(SweepPlan plan) {
+        return MetricConstants.select(measures, plan::metrics);
+    }
+
     GateChoice choice(SweepPlan plan) {
         if (isAll && !measures.isEmpty()) {
             throw new InvalidInputException("--all-metrics cannot be combined with " + MEASURE);
         }
-        return isAll ? GateChoice.ALL : GateChoice.of(MEASURE, measures, plan.metrics());
+        return isAll ? GateChoice.ALL : GateChoice.of(MEASURE, selection(plan).names(), plan.metrics());
     }
 }

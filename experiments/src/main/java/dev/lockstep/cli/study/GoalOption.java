@@ -1,8 +1,12 @@
 package dev.lockstep.cli.study;
 
+import dev.lockstep.metric.MetricConstants;
 import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.protocol.Metric;
+import dev.lockstep.scenario.MetricSelection;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.tuning.Goal;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -21,8 +25,20 @@ final class GoalOption {
 
     /** Parses the goal against the scenario's metrics. */
     Goal of(Scenario scenario) {
-        return maximized != null
-                ? Goal.parse(maximized, true, MetricRegistry.of(scenario))
-                : Goal.parse(String.valueOf(minimized), false, MetricRegistry.of(scenario));
+        return Goal.parse(selection(scenario).names().get(0), maximized != null, MetricRegistry.of(scenario));
+    }
+
+    /** Returns a scenario that also measures the goal, if that is a constant. */
+    Scenario measuredIn(Scenario scenario) {
+        List<Metric> added = selection(scenario).added();
+        return added.isEmpty()
+                ? scenario
+                : MetricRegistry.measuring(
+                        scenario, MetricSelection.of(scenario).with(added.get(0)));
+    }
+
+    private MetricSelection selection(Scenario scenario) {
+        return MetricConstants.select(
+                List.of(maximized != null ? maximized : String.valueOf(minimized)), () -> MetricRegistry.of(scenario));
     }
 }

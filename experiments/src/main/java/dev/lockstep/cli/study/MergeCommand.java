@@ -8,8 +8,10 @@ import dev.lockstep.cli.Terminal;
 import dev.lockstep.cli.ThresholdOption;
 import dev.lockstep.cli.failure.ExplorationMerge;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.metric.MetricConstants;
 import dev.lockstep.report.GridOutput;
 import dev.lockstep.runner.SweepTask;
+import dev.lockstep.scenario.MetricSelection;
 import dev.lockstep.sweep.ShardThresholds;
 import dev.lockstep.sweep.ShardedSweep;
 import dev.lockstep.sweep.SweepExecution;
@@ -75,6 +77,9 @@ public final class MergeCommand extends Subcommand {
         }
         SweepFolder.requireFree(out);
         try (ShardedSweep shards = ShardedSweep.open(folders)) {
+            MetricSelection selection = MetricConstants.select(measures, shards.plan()::metrics);
+            measures = selection.names();
+            shards.measure(selection);
             SweepPlan plan = shards.plan();
             List<String> unknown = SweepMetrics.unknown(measures, plan.metrics());
             if (!unknown.isEmpty() && plan.choice().experiment() == null) {

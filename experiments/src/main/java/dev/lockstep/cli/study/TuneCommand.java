@@ -3,6 +3,7 @@ package dev.lockstep.cli.study;
 import dev.lockstep.cli.CommandEntryPoint;
 import dev.lockstep.cli.CommandSession.SharedOption;
 import dev.lockstep.cli.ExitCode;
+import dev.lockstep.cli.MeasureOption;
 import dev.lockstep.cli.OptionValues;
 import dev.lockstep.cli.ScenarioSource;
 import dev.lockstep.cli.SetOption;
@@ -108,6 +109,9 @@ public final class TuneCommand extends Subcommand {
     private final SetOption changes = new SetOption();
 
     @Mixin
+    private final MeasureOption measures = new MeasureOption();
+
+    @Mixin
     private Workers workers = new Workers();
 
     public TuneCommand(Terminal terminal) {
@@ -117,7 +121,7 @@ public final class TuneCommand extends Subcommand {
     @Override
     protected int execute() {
         CatalogEntry entry = ScenarioSource.find(scenario);
-        Scenario changed = ScenarioSource.changed(entry, changes.assignments());
+        Scenario changed = goal.measuredIn(measures.forSearch(ScenarioSource.changed(entry, changes.assignments())));
         ScenarioTree source = ScenarioSource.tree(entry).with(changes.assignments());
         TuningPlan plan = plan(changed, source);
         if (samples != null) {

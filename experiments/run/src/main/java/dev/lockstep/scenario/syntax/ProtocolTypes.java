@@ -68,9 +68,14 @@ public final class ProtocolTypes {
     private static final Pattern SHARED_MESSAGE =
             Pattern.compile("dev/lockstep/(bft|byzantine|fault|hosting|node|protocol|replication|threads)/.*");
 
+    /** The events that Lockstep may emit for any protocol. */
+    private static final Pattern HOST_EVENT =
+            Pattern.compile("dev/lockstep/(byzantine|fault|host|hosting|measure|metric|node|protocol)/.*");
+
     private final boolean isComplete;
     private final boolean mayHaveSockets;
     private final List<ClassFile> ownMessages;
+    private final List<ClassFile> events;
 
     /** Whether an application may emit events, whose names are arbitrary. */
     private final boolean hasApplication;
@@ -119,7 +124,7 @@ public final class ProtocolTypes {
                 .toList();
         declare(TriggerPoint.SEND, simpleNames(suggested));
         declare(TriggerPoint.RECEIVE, simpleNames(suggested));
-        List<ClassFile> events = code.subtypes(ProtocolEvent.class);
+        events = code.subtypes(ProtocolEvent.class);
         declare(TriggerPoint.EMIT, simpleNames(events));
         Stream.concat(messages.stream(), events.stream())
                 .map(file -> file.name().replaceFirst("[^/$]*$", "").replace('/', '.'))
@@ -196,6 +201,14 @@ public final class ProtocolTypes {
         } catch (ClassNotFoundException | LinkageError absent) {
             return Optional.empty();
         }
+    }
+
+    /** Returns false if a type of event belongs to another protocol. */
+    public boolean mayEmit(Class<?> event) {
+        String name = ProtocolCode.name(event);
+        return !isComplete
+                || HOST_EVENT.matcher(name).matches()
+                || events.stream().anyMatch(file -> file.name().equals(name));
     }
 
     /** Returns whether the protocol can reach the sockets of guests. Only a run shows whether it opens any. */

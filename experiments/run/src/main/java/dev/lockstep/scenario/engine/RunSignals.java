@@ -1,0 +1,76 @@
+package dev.lockstep.scenario.engine;
+
+import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.measure.RunRecorder;
+import dev.lockstep.node.RunRejectedException;
+import dev.lockstep.protocol.Metric;
+import dev.lockstep.scenario.MetricSelection;
+import dev.lockstep.scenario.ResultRecorder;
+import dev.lockstep.scenario.Scenario;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Adds the signals of a run's protocol and of its {@link MetricSelection} to its result. Without any, it costs nothing per event. */
+final class RunSignals {
+
+    static final RunSignals NONE = new RunSignals(null);
+
+    private final @Nullable ResultRecorder recorder;
+
+    private RunSignals(@Nullable ResultRecorder recorder) {
+        this.recorder = recorder;
+    }
+
+    /** Passes the recorder, if one is needed, to {@code run}. In a real run, a protocol's signals of messages are absent. */
+    static RunSignals attach(RunComponents components, boolean isSimulated, Consumer<RunRecorder> run) {
+        Scenario scenario = components.scenario();
+        Stream<Metric> ofProtocol = components.deployment().protocol().metrics().stream()
+                .filter(metric -> metric.recipe() != null
+                        && (isSimulated || !recorderOf(List.of(metric)).needsMessages()));
+        Stream<Metric> selected = MetricSelection.of(scenario).added().stream()
+                .filter(metric -> MetricSelection.whyAbsent(metric, scenario).isEmpty());
+        List<Metric> metrics = Stream.concat(ofProtocol, selected).distinct().toList();
+        if (metrics.isEmpty()) {
+            return NONE;
+        }
+        ResultRecorder recorder = recorderOf(metrics);
+        run.accept(recorder);
+        return new RunSignals(recorder);
+    }
+
+    private static ResultRecorder recorderOf(List<Metric> metrics) {
+        return ((ResultRecorder.Source) Objects.requireNonNull(metrics.get(0).recipe())).recorderOf(metrics);
+    }
+
+    /** Ends the recording with {@code finish}, and returns the result with the values. */
+    <R> R addTo(R result, Runnable finish, BiFunction<ResultRecorder, R, R> adder) {
+        try {
+            finish.run();
+            return recorder == null ? result : adder.apply(recorder, result);
+        } catch (InvalidInputException e) {
+            // the cause shows a study that the run has no defect
+            throw recorder == null
+                    ? e
+                    : new InvalidInputException(String.valueOf(e.getMessage()), new RecordingException(e));
+        }
+    }
+
+    private static final class RecordingException extends RunRejectedException {
+
+        private static final long serialVersionUID = 1L;
+
+        RecordingException(RuntimeException failure) {
+            super(String.valueOf(failure.getMessage()));
+            initCause(failure.getCause());
+        }
+
+        @Override
+        public RunRejectedException copy() {
+            return new RecordingException(this);
+        }
+    }
+}

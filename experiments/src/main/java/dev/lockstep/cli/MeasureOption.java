@@ -1,0 +1,45 @@
+package dev.lockstep.cli;
+
+import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.metric.MetricConstants;
+import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.node.Internal;
+import dev.lockstep.scenario.MetricSelection;
+import dev.lockstep.scenario.Scenario;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import picocli.CommandLine.Option;
+
+/** The {@code --measure} mixin of the commands that take one scenario. */
+@Internal
+public final class MeasureOption {
+
+    @Option(
+            names = "--measure",
+            paramLabel = "NAME",
+            description = "Also measure a metric of your own, given as a constant such as com.acme.Slo.FAST."
+                    + " Thresholds can then use its name. Repeatable.")
+    private List<String> measures = new ArrayList<>();
+
+    /** Returns the scenario with the selected metrics, for a command that shows them. */
+    public Scenario applyTo(Scenario scenario, Function<Scenario, MetricRegistry> registry) {
+        MetricSelection selection = MetricConstants.select(measures, () -> registry.apply(scenario));
+        Scenario measured = MetricRegistry.measuring(scenario, selection);
+        selection.names().forEach(name -> registry.apply(measured).require("--measure", name));
+        return measured;
+    }
+
+    /** Returns the scenario with the selected metrics, for a search, on which a built-in one would have no effect. */
+    public Scenario forSearch(Scenario scenario) {
+        Scenario measured = applyTo(scenario, MetricRegistry::of);
+        MetricSelection selection = MetricSelection.of(measured);
+        for (String name : selection.names()) {
+            if (!selection.adds(name)) {
+                throw new InvalidInputException("--measure " + name
+                        + " must be a metric of your own: a search can always use the built-in ones");
+            }
+        }
+        return measured;
+    }
+}
