@@ -6,6 +6,7 @@ import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.MetricSelection;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.store.ShellWords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -28,6 +29,15 @@ public final class MeasureOption {
         Scenario measured = MetricRegistry.measuring(scenario, selection);
         selection.names().forEach(name -> registry.apply(measured).require("--measure", name));
         return measured;
+    }
+
+    /** Returns this option as text to append to a command line. */
+    public String arguments() {
+        return String.join(
+                "",
+                measures.stream()
+                        .map(name -> " --measure " + ShellWords.quote(name))
+                        .toList());
     }
 
     /** Returns the scenario with the selected metrics, for a search, on which a built-in one would have no effect. */
