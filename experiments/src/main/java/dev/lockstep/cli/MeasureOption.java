@@ -36,7 +36,7 @@ public final class MeasureOption {
         return String.join(
                 "",
                 measures.stream()
-                        .map(name -> " --measure " + ShellWords.quote(name))
+                        .map(name -> " --measure " + ShellWords.join(List.of(name)))
                         .toList());
     }
 

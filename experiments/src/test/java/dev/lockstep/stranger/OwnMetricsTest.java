@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.ImmutableMap;
 import dev.lockstep.cli.Lockstep;
+import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.experiment.CapacityResult;
 import dev.lockstep.experiment.CellSelection;
 import dev.lockstep.experiment.Experiment;
@@ -15,6 +16,7 @@ import dev.lockstep.gossip.antientropy.AntiEntropyEvent;
 import dev.lockstep.gossip.broadcast.BroadcastEvent;
 import dev.lockstep.gossip.rumor.RumorEvent;
 import dev.lockstep.gossip.swim.SwimEvent;
+import dev.lockstep.metric.MetricConstants;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.Metrics;
 import dev.lockstep.metric.Request;
@@ -23,13 +25,20 @@ import dev.lockstep.metric.Signal;
 import dev.lockstep.pbft.PbftEvent;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.raft.RaftEvent;
+import dev.lockstep.scenario.MetricSelection;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.scenario.syntax.ProtocolTypes;
 import dev.lockstep.stranger.ProtocolCopies.Copy;
 import dev.lockstep.stranger.ProtocolCopies.Edit;
 import dev.lockstep.sweep.Estimate;
+import dev.lockstep.sweep.RemoteRuns;
+import dev.lockstep.sweep.RunPlace;
+import dev.lockstep.sweep.Seeds;
+import dev.lockstep.sweep.Sweep;
+import dev.lockstep.sweep.SweepResult;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -86,6 +95,41 @@ class OwnMetricsTest {
         assertThat(slow.estimate(Metrics.OFFERED).mean()).isBetween(30.0, 50.0);
         assertThatThrownBy(result::assertPassed).hasMessageContaining("typical<25ms");
         assertThatThrownBy(() -> slow.estimate(FAST)).hasMessageContaining("must be passed to measure");
+    }
+
+    @Test
+    void aRemoteWorkerLoadsTheConstant() {
+        assertThat(remotely("FAST").cells().get(0).measures())
+                .containsEntry("fast", RAFT.measure(FAST).run().estimate(FAST));
+        assertThatThrownBy(() -> remotely("BROKEN"))
+                .hasCauseInstanceOf(InvalidInputException.class)
+                .hasMessageContaining("metric=broken");
+    }
+
+    private SweepResult remotely(String field) {
+        RunPlace place = new RunPlace() {
+            @Override
+            public int slots() {
+                return 1;
+            }
+
+            @Override
+            public String carryOut(String request) {
+                return RemoteRuns.carryOut(request);
+            }
+
+            @Override
+            public void stop() {}
+
+            @Override
+            public void close() {}
+        };
+        return Sweep.of(ScenarioTree.parse(YAML))
+                .seeds(Seeds.range(1, 2))
+                .prepare()
+                .measuring(MetricConstants.with(MetricSelection.NONE, getClass().getName() + "." + field))
+                .on(place)
+                .run(run -> {});
     }
 
     @Test

@@ -13,9 +13,12 @@ import dev.lockstep.experiment.Experiment;
 import dev.lockstep.experiment.ExperimentResult;
 import dev.lockstep.host.CostModel;
 import dev.lockstep.metric.Metrics;
+import dev.lockstep.metric.Request;
+import dev.lockstep.metric.Signal;
 import dev.lockstep.network.NetworkConfig;
 import dev.lockstep.network.Topology;
 import dev.lockstep.node.RuntimeRevision;
+import dev.lockstep.protocol.Metric;
 import dev.lockstep.scenario.Disk;
 import dev.lockstep.scenario.FittedCosts;
 import dev.lockstep.scenario.MeasuredSizes;
@@ -262,6 +265,14 @@ class FittedCostsTest {
 
         assertThat(run(0, "sweep", file, "--set=costs=fit.yaml,other.yaml", "--seeds=1", "--best-fit-only"))
                 .contains("costs=fit.yaml: a factor", "costs=other.yaml: a factor");
+    }
+
+    @Test
+    void aSignalIsMeasuredUnderEveryFit() {
+        Metric median = Signal.of(Request.class, Request::millis).percentile("middle", 50);
+        Map<String, Estimate> byFit =
+                experiment().measure(median).run().cells().get(0).estimatesByFit(median);
+        assertThat(byFit.get("slow").mean()).isGreaterThan(byFit.get("fast").mean());
     }
 
     @Test

@@ -31,9 +31,11 @@ final class RunSignals {
         Stream<Metric> ofProtocol = components.deployment().protocol().metrics().stream()
                 .filter(metric -> metric.recipe() != null
                         && (isSimulated || !recorderOf(List.of(metric)).needsMessages()));
-        Stream<Metric> selected = MetricSelection.of(scenario).added().stream()
-                .filter(metric -> MetricSelection.whyAbsent(metric, scenario).isEmpty());
-        List<Metric> metrics = Stream.concat(ofProtocol, selected).distinct().toList();
+        Stream<Metric> selected = MetricSelection.of(scenario).added().stream();
+        List<Metric> metrics = Stream.concat(ofProtocol, selected)
+                .filter(metric -> MetricSelection.whyAbsent(metric, scenario).isEmpty())
+                .distinct()
+                .toList();
         if (metrics.isEmpty()) {
             return NONE;
         }

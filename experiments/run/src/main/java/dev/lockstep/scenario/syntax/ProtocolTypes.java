@@ -91,10 +91,12 @@ public final class ProtocolTypes {
     private final Set<String> namePrefixes = new TreeSet<>();
 
     private final ClassLoader loader;
+    private final String packagePrefix;
 
     private ProtocolTypes(Class<?> protocol) {
         ProtocolCode code = new ProtocolCode(protocol);
         loader = protocol.getClassLoader();
+        packagePrefix = ProtocolCode.name(protocol).replaceFirst("[^/]*$", "");
         isComplete = code.isComplete();
         mayHaveSockets = !isComplete
                 || ExternalSystem.class.isAssignableFrom(protocol)
@@ -206,9 +208,15 @@ public final class ProtocolTypes {
     /** Returns false if a type of event belongs to another protocol. */
     public boolean mayEmit(Class<?> event) {
         String name = ProtocolCode.name(event);
+        // a copy may reach the classes of its original through shared code, but emits those of its own package
+        String own = packagePrefix + name.substring(name.lastIndexOf('/') + 1);
         return !isComplete
                 || HOST_EVENT.matcher(name).matches()
-                || events.stream().anyMatch(file -> file.name().equals(name));
+                || (hasEvent(name) && (name.equals(own) || !hasEvent(own)));
+    }
+
+    private boolean hasEvent(String name) {
+        return events.stream().anyMatch(file -> file.name().equals(name));
     }
 
     /** Returns whether the protocol can reach the sockets of guests. Only a run shows whether it opens any. */
