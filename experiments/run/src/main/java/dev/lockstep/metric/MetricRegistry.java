@@ -115,7 +115,7 @@ public final class MetricRegistry {
     public void requireComputed(List<Metric> metrics, Scenario example) {
         for (Metric metric : metrics) {
             if (find(metric.name()).isEmpty()) {
-                throw new InvalidInputException("metric=" + metric + " cannot be computed: "
+                throw new InvalidInputException("metric=" + metric + " is unknown to these runs: "
                         + MetricSelection.whyAbsent(metric, example)
                                 .orElse("protocol " + example.protocol()
                                         + " does not report it. Define a metric of your own with Signal"));
