@@ -101,6 +101,15 @@ class JavaSamplesTest {
 
     @Tag("full")
     @Test
+    void theQueriesOfTheReferenceRun() throws Exception {
+        Page page = Page.read(Path.of("../docs/reference/data.md"));
+
+        assertThat(run(inMain(blocks(page, "java").get(0)))).contains("AppendEntries");
+        assertThat(directory.resolve("timeline.csv")).content().hasLineCount(11);
+    }
+
+    @Tag("full")
+    @Test
     void theCapacitySampleOfTheGuideRuns() throws Exception {
         Page page = Page.read(Path.of("../docs/guide/size.md"));
         Files.writeString(

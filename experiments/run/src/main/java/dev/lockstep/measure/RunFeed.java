@@ -1,6 +1,5 @@
 package dev.lockstep.measure;
 
-import dev.lockstep.host.Observer;
 import dev.lockstep.measure.RecordedRequest.Ending;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.Message;
@@ -14,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Passes what happens in a run to its {@link RunRecorder}s, and keeps their exceptions away from the code under test. */
 @Internal
-public final class RunFeed implements OperationTracker.Listener, Observer {
+public final class RunFeed implements OperationTracker.Listener {
     private final ClientMeasure source;
     private final Deadline overdueAfter;
     private final Runnable stop;
@@ -56,8 +55,7 @@ public final class RunFeed implements OperationTracker.Listener, Observer {
         crashes.add(timeNanos, client);
     }
 
-    @Override
-    public void observe(long timeNanos, int node, ProtocolEvent event) {
+    public void event(long timeNanos, int node, ProtocolEvent event) {
         deliver(recorder -> recorder.event(timeNanos, node, event));
     }
 

@@ -3,7 +3,8 @@
  * values from results; {@link dev.lockstep.metric.Grader} decides whether a value meets a bound and whether a change is
  * a regression.
  *
- * <p>The registry and {@link dev.lockstep.metric.Metrics} are for users; the other types are internal.
+ * <p>{@link dev.lockstep.metric.Signal} defines a metric from events. It, its events, the registry and
+ * {@link dev.lockstep.metric.Metrics} are for users; the other types are internal.
  *
  * <p>Its types are for users.
  */

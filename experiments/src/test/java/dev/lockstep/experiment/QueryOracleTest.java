@@ -1,0 +1,172 @@
+package dev.lockstep.experiment;
+
+import static dev.lockstep.metric.Metrics.BYTES;
+import static dev.lockstep.metric.Metrics.FAILED;
+import static dev.lockstep.metric.Metrics.LATENCY_MAX;
+import static dev.lockstep.metric.Metrics.LATENCY_MEAN;
+import static dev.lockstep.metric.Metrics.LATENCY_P50;
+import static dev.lockstep.metric.Metrics.LATENCY_P99;
+import static dev.lockstep.metric.Metrics.MESSAGES;
+import static dev.lockstep.metric.Metrics.OFFERED;
+import static dev.lockstep.metric.Metrics.SUCCESS_RATIO;
+import static dev.lockstep.metric.Metrics.THROUGHPUT;
+import static java.time.Duration.ofMillis;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import dev.lockstep.metric.MetricRecorder;
+import dev.lockstep.metric.Metrics;
+import dev.lockstep.metric.Request;
+import dev.lockstep.metric.Signal;
+import dev.lockstep.metric.Split;
+import dev.lockstep.protocol.ClientEvent;
+import dev.lockstep.protocol.Metric;
+import dev.lockstep.report.RecordedRuns;
+import dev.lockstep.scenario.ProgressListener;
+import dev.lockstep.scenario.Run;
+import dev.lockstep.scenario.RunNote;
+import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.scenario.WindowResult;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SplittableRandom;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Compares recordings with the built-in metrics of the same run without a recorder, on generated scenarios. */
+class QueryOracleTest {
+    private static final Metric SUCCESSES =
+            Signal.of(Request.class).where(Request::succeeded).sum("ownSuccesses");
+    private static final Metric INVOCATIONS =
+            Signal.of(ClientEvent.Invoked.class).sum("ownInvocations");
+    private static final List<Metric> BUILT_IN = List.of(
+            THROUGHPUT, FAILED, SUCCESS_RATIO, LATENCY_P50, LATENCY_P99, LATENCY_MEAN, LATENCY_MAX, MESSAGES, BYTES);
+    private static final List<Metric> ADDITIVE = List.of(THROUGHPUT, OFFERED, MESSAGES, BYTES, SUCCESSES, INVOCATIONS);
+
+    static LongStream seeds() {
+        return LongStream.rangeClosed(1, Long.getLong("scenarios", 30));
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void theWindowEqualsTheBuiltInMetricsAndThePartsAddUp(long seed) {
+        String yaml = generated(new SplittableRandom(seed));
+        Scenario scenario = ScenarioTree.parse(yaml).bind();
+        RecordedRuns window = new RecordedRuns(Split.NONE, BUILT_IN);
+        RecordedRuns whole = new RecordedRuns(Split.NONE, ADDITIVE);
+        RecordedRuns parts = new RecordedRuns(Split.NONE.byNode().byKind(), ADDITIVE);
+        RecordedRuns periods =
+                new RecordedRuns(Split.NONE.every(ofMillis(250)).byNode().byKind(), ADDITIVE);
+
+        RunResult plain = Runner.run(scenario, seed);
+        RunResult recorded = record(Runner.prepare(scenario, seed), List.of(window, whole, parts, periods));
+
+        assertThat(recorded.fingerprint()).isEqualTo(plain.fingerprint());
+        assertThat(recorded.checks()).isEqualTo(plain.checks());
+        for (Metric metric : BUILT_IN) {
+            assertThat(window.column(metric))
+                    .as("%s of%n%s", metric, yaml)
+                    .containsExactly(new double[] {expected(plain, metric)}, within(1e-6));
+        }
+        double backlogPerSecond = plain.caveats().stream()
+                .filter(note -> note.kind() == RunNote.Kind.STARTUP_BACKLOG)
+                .mapToDouble(RunNote::value)
+                .map(backlog -> backlog / seconds(Objects.requireNonNull(plain.window())))
+                .sum();
+        for (Metric metric : ADDITIVE) {
+            assertThat(sum(parts, metric))
+                    .as("%s of%n%s", metric, yaml)
+                    .isCloseTo(sum(whole, metric) + (metric.equals(THROUGHPUT) ? backlogPerSecond : 0), within(1e-6));
+        }
+        assertThat(sum(periods, MESSAGES)).isEqualTo(sum(whole, MESSAGES));
+        assertThat(sum(periods, BYTES)).isEqualTo(sum(whole, BYTES));
+        assertThat(sum(periods, SUCCESSES))
+                .isEqualTo((double) plain.operations().succeeded());
+        assertThat(sum(periods, INVOCATIONS))
+                .isEqualTo((double) plain.operations().invoked());
+        assertThat(integral(periods, THROUGHPUT)).isCloseTo(sum(periods, SUCCESSES), within(1e-6));
+        assertThat(integral(periods, OFFERED)).isCloseTo(sum(periods, INVOCATIONS), within(1e-6));
+    }
+
+    private static RunResult record(Run run, List<RecordedRuns> tables) {
+        List<MetricRecorder> recorders =
+                tables.stream().map(RecordedRuns::newRecorder).toList();
+        recorders.forEach(run::record);
+        RunResult result = run.execute(ProgressListener.NONE);
+        for (int i = 0; i < tables.size(); i++) {
+            tables.get(i).add(Map.of(), result, recorders.get(i));
+        }
+        return result;
+    }
+
+    /** If every request is in flight, a run reports shares of 0. A row has none, because 0 would look like an outage. */
+    private static double expected(RunResult result, Metric metric) {
+        boolean hasOutcome = Metrics.value(result, LATENCY_MAX).isPresent();
+        return metric.unit() == Metric.Unit.FRACTION && !hasOutcome
+                ? Double.NaN
+                : Metrics.value(result, metric).orElse(Double.NaN);
+    }
+
+    private static double seconds(WindowResult window) {
+        return window.untilSeconds() - window.fromSeconds();
+    }
+
+    private static double sum(RecordedRuns table, Metric metric) {
+        return DoubleStream.of(table.column(metric))
+                .filter(value -> !Double.isNaN(value))
+                .sum();
+    }
+
+    private static double integral(RecordedRuns table, Metric rate) {
+        double[] values = table.column(rate);
+        List<String> from = table.labels("fromSeconds");
+        List<String> until = table.labels("untilSeconds");
+        return IntStream.range(0, values.length)
+                .filter(row -> !Double.isNaN(values[row]))
+                .mapToDouble(
+                        row -> values[row] * (Double.parseDouble(until.get(row)) - Double.parseDouble(from.get(row))))
+                .sum();
+    }
+
+    private static String generated(SplittableRandom random) {
+        boolean isShort = random.nextInt(6) == 0;
+        return String.join(
+                "\n",
+                oneOf(
+                        random,
+                        "protocol: raft\nnodes: 3",
+                        "protocol: pbft\nnodes: 4",
+                        "protocol: raft\nnodes: 6\ngroups: 2"),
+                "clients: " + oneOf(random, "2", "4"),
+                "duration: " + (isShort ? oneOf(random, "1050ms", "1300ms") : oneOf(random, "5s", "6100ms")),
+                "workload: "
+                        + oneOf(
+                                random,
+                                "{openLoop: {rate: 60}}",
+                                "{openLoop: {rate: 150, start: 0s}}",
+                                "{closedLoop: {}}"),
+                "network: {topology: {mesh: {delay: " + oneOf(random, "5ms", "40ms", "150ms") + "}}, loss: "
+                        + oneOf(random, "0", "0.05") + "}",
+                isShort ? "" : oneOf(random, "", "", "window: {from: 2s, until: 4s}"),
+                isShort
+                        ? ""
+                        : oneOf(
+                                random,
+                                "",
+                                "faults: [{crash: {node: 0, at: 2s, restartAfter: 1s}}]",
+                                "faults: [{crash: {node: [0, 1], at: 3s}}]",
+                                "faults: [{crash: {node: [0, 1], at: 100ms, restartAfter: 2s}}]",
+                                "faults: [{crash: {node: 4, at: 3s}}]"));
+    }
+
+    private static String oneOf(SplittableRandom random, String... choices) {
+        return choices[random.nextInt(choices.length)];
+    }
+}
