@@ -159,6 +159,9 @@ class OwnMetricsTest {
                 .hasMessageStartingWith("metric=broken")
                 .hasMessageContainingAll("NaN", "Request[", "seed 1");
         assertThatThrownBy(() -> RAFT.measure(TRAFFIC).runOnThreads()).hasMessageContaining("only in a simulation");
+        assertThatThrownBy(() -> RAFT.measure(FAST).threshold("fast>1% over 1s").run())
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("window");
     }
 
     @Test
@@ -167,6 +170,9 @@ class OwnMetricsTest {
         ExperimentResult both = four.vary("protocol", "raft", "pbft").run();
         assertThat(both.where("protocol", "raft").estimate(ELECTED).mean()).isEqualTo(1);
         assertThat(both.where("protocol", "pbft").findEstimate(ELECTED)).isEmpty();
+        assertThat(both.query().seeds(1, 1).table(ELECTED).column(ELECTED)).containsExactly(1.0, Double.NaN);
+        assertThatThrownBy(() -> both.where("protocol", "pbft").query().table(ELECTED))
+                .hasMessageContaining("never emits");
         assertThatThrownBy(() -> four.vary("protocol", "pbft").run()).hasMessageContaining("pbft never emits");
         Map<String, Class<?>> events = ImmutableMap.of(
                 "raft",
@@ -183,7 +189,7 @@ class OwnMetricsTest {
                 AntiEntropyEvent.class);
         events.forEach((owner, type) -> assertThat(type.getPermittedSubclasses())
                 .allSatisfy(event -> assertThat(events.keySet())
-                        .filteredOn(protocol -> ProtocolTypes.of(protocol).mayEmit(event))
+                        .filteredOn(protocol -> ProtocolTypes.mayEmit(protocol, event))
                         .containsExactly(owner)));
     }
 
@@ -218,8 +224,8 @@ class OwnMetricsTest {
         });
         for (Class<?> event : List.of(RaftEvent.LeaderElected.class, PbftEvent.Committed.class)) {
             Copy other = ProtocolCopies.unchanged(event.getPackageName().replace("dev.lockstep.", ""));
-            other.run(() ->
-                    assertThat(ProtocolTypes.of(other.name()).mayEmit(event)).isFalse());
+            other.run(
+                    () -> assertThat(ProtocolTypes.mayEmit(other.name(), event)).isFalse());
         }
     }
 

@@ -85,7 +85,7 @@ public record MetricSelection(List<String> names, List<Metric> added, Map<String
     /** Explains why the runs of a scenario have no value of a signal, whose sum would otherwise read 0. */
     public static Optional<String> whyAbsent(Metric metric, Scenario scenario) {
         return Optional.ofNullable(metric.recipe())
-                .filter(recipe -> !ProtocolTypes.of(scenario.protocol()).mayEmit(recipe.type()))
+                .filter(recipe -> !ProtocolTypes.mayEmit(scenario.protocol(), recipe.type()))
                 .map(recipe -> "protocol " + scenario.protocol() + " never emits "
                         + recipe.type().getName().replace('$', '.')
                         + ". Each protocol, and each copy of one, has its own event classes");

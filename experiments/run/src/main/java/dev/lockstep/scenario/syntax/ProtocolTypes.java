@@ -206,13 +206,15 @@ public final class ProtocolTypes {
     }
 
     /** Returns false if a type of event belongs to another protocol. */
-    public boolean mayEmit(Class<?> event) {
+    public static boolean mayEmit(String protocol, Class<?> event) {
         String name = ProtocolCode.name(event);
+        return HOST_EVENT.matcher(name).matches() || of(protocol).ownsEvent(name);
+    }
+
+    private boolean ownsEvent(String name) {
         // a copy may reach the classes of its original through shared code, but emits those of its own package
         String own = packagePrefix + name.substring(name.lastIndexOf('/') + 1);
-        return !isComplete
-                || HOST_EVENT.matcher(name).matches()
-                || (hasEvent(name) && (name.equals(own) || !hasEvent(own)));
+        return !isComplete || (hasEvent(name) && (name.equals(own) || !hasEvent(own)));
     }
 
     private boolean hasEvent(String name) {
