@@ -2,6 +2,7 @@ package dev.lockstep.cli.run;
 
 import dev.lockstep.cli.CommandSession;
 import dev.lockstep.cli.MeasureOption;
+import dev.lockstep.cli.ExportOption;
 import dev.lockstep.cli.SeedOption;
 import dev.lockstep.cli.SetOption;
 import dev.lockstep.cli.ThresholdOption;
@@ -33,6 +34,9 @@ final class RealOptions {
 
     @Mixin
     private final MeasureOption measures = new MeasureOption();
+
+    @Mixin
+    final ExportOption export = new ExportOption();
 
     @Mixin
     final SeedOption seed = new SeedOption();

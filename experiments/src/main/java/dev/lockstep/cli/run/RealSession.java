@@ -3,6 +3,7 @@ package dev.lockstep.cli.run;
 import com.google.common.base.Throwables;
 import dev.lockstep.cli.CommandSession;
 import dev.lockstep.cli.ExitCode;
+import dev.lockstep.cli.Exports;
 import dev.lockstep.data.ExtendedObject;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.measure.LatencySummary;
@@ -53,6 +54,7 @@ final class RealSession {
 
     private final CommandSession session;
     private final RealOptions options;
+    private final Exports exports;
     private final Scenario onThreads;
     private final Scenario simulated;
     private final long seed;
@@ -68,7 +70,7 @@ final class RealSession {
     private volatile @Nullable RealRun run;
     private volatile @Nullable WarmUp pendingWarmUp;
 
-    private record Attempt(RealResult result, WindowWatch windows) {}
+    private record Attempt(RealResult result, WindowWatch windows, Exports.Capture capture) {}
 
     /** Renders the result for a particular command. */
     interface Renderer {
@@ -92,8 +94,10 @@ final class RealSession {
             @Nullable Processes processes,
             Renderer renderer) {
         // bind the port first, so that no directory is created if it is in use
-        try (MetricsServer metrics = options.watch.serve()) {
-            return new RealSession(session, options, onThreads, simulated, processes).run(metrics, renderer);
+        try (MetricsServer metrics = options.watch.serve();
+                Exports exports = options.export.parse(session, options.out, List.of())) {
+            exports.beginReal(onThreads);
+            return new RealSession(session, options, onThreads, simulated, processes, exports).run(metrics, renderer);
         }
     }
 
@@ -102,7 +106,9 @@ final class RealSession {
             RealOptions options,
             Scenario onThreads,
             Scenario simulated,
-            @Nullable Processes processes) {
+            @Nullable Processes processes,
+            Exports exports) {
+        this.exports = exports;
         this.session = session;
         this.options = options;
         this.onThreads = onThreads;
@@ -167,6 +173,7 @@ final class RealSession {
         Outcome outcome = renderer.outcome(RealCell.of(simulated, comparison, notes), bounds);
         outcome.summary().setUp(setUp);
         report(outcome, json(comparison, renderer));
+        exports.write();
         int exitCode = ExitCode.of(outcome, session);
         return exitCode == ExitCode.HELD && session.isInterrupted() ? ExitCode.INTERRUPTED : exitCode;
     }
@@ -251,6 +258,7 @@ final class RealSession {
             }
             Attempt attempt = execute(Objects.requireNonNull(run), metrics);
             if (!hasWarmedUp || !isRepeatable || session.isInterrupted() || !settling.discards(attempt.result)) {
+                attempt.capture.add(attempt.result.asRunResult());
                 bounds.add(attempt.result.asRunResult(), attempt.windows, "seed " + seed);
                 if (options.out != null) {
                     RealFiles.writeMeasurements(options.out, Objects.requireNonNull(run), attempt.result);
@@ -269,6 +277,7 @@ final class RealSession {
         if (metrics != null) {
             metrics.follow(run);
         }
+        Exports.Capture capture = exports.attach(Map.of(), onThreads, run::record);
         boolean isLive = instruments.isSampled() && session.isInteractive();
         try (LiveView view = new LiveView(session.err(), onThreads.duration());
                 ConsoleProgress progress = session.progress(ConsoleProgress.Unit.TIME)) {
@@ -293,7 +302,7 @@ final class RealSession {
             if (metrics != null) {
                 metrics.freeze();
             }
-            return new Attempt(result, windows);
+            return new Attempt(result, windows, capture);
         }
     }
 
