@@ -87,6 +87,17 @@ class JavaSamplesTest {
                 .containsPattern("failover: median 1\\.\\d\\d s");
     }
 
+    @Tag("full")
+    @Test
+    void theQueriesOfTheGuidePrintTheirSample() throws Exception {
+        Page page = Page.read(Path.of("../docs/guide/get-the-data.md"));
+        Files.writeString(directory.resolve("outage.yaml"), blocks(page, "yaml").get(0));
+
+        assertThat(run(inMain(String.join("\n", blocks(page, "java")))))
+                .contains(blocks(page, "text").get(0));
+        assertThat(directory.resolve("fast.html")).content().contains("nodes=5");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"ci", "experiment", "real", "size", "tune"})
     void theExperimentsOfTheGuideCompile(String name) throws IOException {
