@@ -4,8 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.metric.MetricRecorder;
 import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.metric.Request;
+import dev.lockstep.metric.Signal;
 import dev.lockstep.metric.Split;
+import dev.lockstep.protocol.Metric;
+import dev.lockstep.scenario.MetricSelection;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.RunResult;
@@ -38,6 +43,8 @@ class ExportTest {
     private static final List<String> KINDS = List.of("timeline", "requests", "traffic", "messages");
     private static final String SWEEP = "sweep ~s.yaml --set nodes=3,5 --seeds 1..3";
 
+    static final Metric ALL = Signal.of(Request.class).sum("all");
+
     @TempDir
     private Path directory;
 
@@ -64,6 +71,43 @@ class ExportTest {
         assertThat(sum("a/traffic.csv", "bytes"))
                 .isEqualTo(sum("a/messages.csv", "bytes"))
                 .isEqualTo(metrics.value(plain, "bytes").orElseThrow());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"run ~s.yaml", "sweep ~s.yaml --seeds 1..2", "compare ~s.yaml --arm nodes=5 --seeds 1..2"})
+    void theTimelineHasTheMeasuredSignals(String command) throws IOException {
+        String printed =
+                execute(0, command + " --measure messages --measure " + ExportTest.class.getName() + ".ALL" + all("a"));
+
+        assertThat(printed).doesNotContain("export repeated");
+        assertThat(column("a/requests.csv", "status"))
+                .filteredOn("succeeded"::equals)
+                .hasSize((int) sum("a/timeline.csv", "all"));
+        assertThat(column("a/messages.csv", "kind")).hasSize((int) sum("a/timeline.csv", "messages"));
+    }
+
+    @Test
+    void eachArmHasItsOwnDefinitionOfASignalOrNoValue() {
+        Scenario without = Scenario.fromYaml(SCENARIO);
+        Metric doubled = Signal.of(Request.class, request -> 2).sum("all");
+        List<Scenario> arms = List.of(
+                MetricRegistry.measuring(without, MetricSelection.NONE.with(ALL)),
+                MetricRegistry.measuring(without, MetricSelection.NONE.with(doubled)),
+                without);
+        TimelineColumns columns = new TimelineColumns(arms, List.of(), true);
+
+        double[] values = arms.stream()
+                .mapToDouble(arm -> {
+                    MetricRecorder recorder = new MetricRecorder(Split.NONE, columns.of(arm));
+                    Run run = Runner.prepare(arm, 1);
+                    run.record(recorder);
+                    run.execute(ProgressListener.NONE);
+                    return recorder.values().getOrDefault("all", Double.NaN).doubleValue();
+                })
+                .toArray();
+
+        assertThat(values[1]).isPositive().isEqualTo(2 * values[0]);
+        assertThat(values[2]).isNaN();
     }
 
     @Test

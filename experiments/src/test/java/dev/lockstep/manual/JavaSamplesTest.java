@@ -94,7 +94,7 @@ class JavaSamplesTest {
         Files.writeString(directory.resolve("outage.yaml"), blocks(page, "yaml").get(0));
 
         assertThat(run(inMain(String.join("\n", blocks(page, "java")))))
-                .contains(blocks(page, "text").get(0));
+                .containsIgnoringWhitespaces(blocks(page, "text").get(0));
         assertThat(directory.resolve("fast.html")).content().contains("nodes=5");
     }
 

@@ -1,8 +1,8 @@
 package dev.lockstep.cli.run;
 
 import dev.lockstep.cli.CommandSession;
-import dev.lockstep.cli.MeasureOption;
 import dev.lockstep.cli.ExportOption;
+import dev.lockstep.cli.MeasureOption;
 import dev.lockstep.cli.SeedOption;
 import dev.lockstep.cli.SetOption;
 import dev.lockstep.cli.ThresholdOption;
