@@ -58,7 +58,8 @@ enum EntryPoint {
     JAVA_CAPACITY_TUNING("TuningExperiment.maximizeCapacity"),
     JAVA_BASELINE_SAVE("Experiment.saveBaseline"),
     JAVA_BASELINE_COMPARE("Experiment.compareWithBaseline"),
-    JAVA_ON_THREADS("Experiment.runOnThreads");
+    JAVA_ON_THREADS("Experiment.runOnThreads"),
+    JAVA_QUERY("Query.table");
 
     private final ImmutableList<String> covered;
 
@@ -194,6 +195,7 @@ enum EntryPoint {
             case JAVA_BASELINE_SAVE -> JavaCalls.saveBaseline(subject);
             case JAVA_BASELINE_COMPARE -> JavaCalls.compareBaseline(subject);
             case JAVA_ON_THREADS -> JavaCalls.onThreads(subject);
+            case JAVA_QUERY -> JavaCalls.query(subject);
             case JAVA_SWEEP -> JavaCalls.sweep(subject);
             case JAVA_SCORECARD -> JavaCalls.scorecard(subject);
             case JAVA_REPLAY -> JavaCalls.replay(subject);

@@ -1,12 +1,15 @@
 package dev.lockstep.canary;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.cluster.TestCluster;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.debug.Debugger;
+import dev.lockstep.experiment.DataTable;
 import dev.lockstep.experiment.Experiment;
 import dev.lockstep.experiment.ExperimentResult;
+import dev.lockstep.experiment.Query;
 import dev.lockstep.experiment.RealThreads;
 import dev.lockstep.experiment.Scorecard;
 import dev.lockstep.experiment.StudyResult;
@@ -63,7 +66,20 @@ final class JavaCalls {
                 .seeds(1, 2)
                 .saveTo(subject.directory().resolve("out"))
                 .run();
+        if (result.status() == CheckStatus.FAILED) {
+            assertThatThrownBy(result::assertSafe).isInstanceOf(AssertionError.class);
+        }
         return new Report(result.status() == CheckStatus.FAILED, result.toString());
+    }
+
+    static Report query(Subject subject) {
+        DataTable table = Query.of(subject.scenario(), 1).table(Metrics.THROUGHPUT);
+        try {
+            return new Report(false, table.assertPassed().toString());
+        } catch (AssertionError failure) {
+            String text = failure.getMessage();
+            return text.contains("violated") ? new Report(true, text) : Report.withoutVerdict(text);
+        }
     }
 
     static Report capacity(Subject subject) {

@@ -106,12 +106,8 @@ class QueryOracleTest {
         return result;
     }
 
-    /** If every request is in flight, a run reports shares of 0. A row has none, because 0 would look like an outage. */
     private static double expected(RunResult result, Metric metric) {
-        boolean hasOutcome = Metrics.value(result, LATENCY_MAX).isPresent();
-        return metric.unit() == Metric.Unit.FRACTION && !hasOutcome
-                ? Double.NaN
-                : Metrics.value(result, metric).orElse(Double.NaN);
+        return Metrics.value(result, metric).orElse(Double.NaN);
     }
 
     private static double seconds(WindowResult window) {

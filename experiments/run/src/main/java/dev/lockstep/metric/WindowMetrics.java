@@ -76,7 +76,12 @@ public final class WindowMetrics {
                                 metric.unit(),
                                 "Like " + metric.name() + ", for the whole run.")
                         .neutral()
-                        .absentWhen(metric.unit() == Metric.Unit.MILLIS ? "no operation succeeded" : metric.absence())
+                        .absentWhen(
+                                metric.unit() == Metric.Unit.MILLIS
+                                        ? "no operation succeeded"
+                                        : SHARES.contains(metric.name())
+                                                ? "no operation was invoked"
+                                                : metric.absence())
                         .alsoNamed(metric.aliases().stream()
                                 .map(alias -> WHOLE_RUN + alias)
                                 .toArray(String[]::new)))
@@ -125,6 +130,8 @@ public final class WindowMetrics {
             values.put("succeededShare", requests.operations().succeeded() / decided);
             values.put("failedShare", requests.unserved() / decided);
             values.put("abandonedShare", requests.operations().abandoned() / decided);
+        } else {
+            SHARES.forEach(values::remove);
         }
     }
 }
