@@ -78,7 +78,7 @@ final class JavaCalls {
             return new Report(false, table.assertPassed().toString());
         } catch (AssertionError failure) {
             String text = failure.getMessage();
-            return text.contains("violated") ? new Report(true, text) : Report.withoutVerdict(text);
+            return text.contains("violation of") ? new Report(true, text) : Report.withoutVerdict(text);
         }
     }
 
