@@ -178,7 +178,7 @@ transports:
     - dropMessages: {type: Ack, at: 3s, lasts: 1s, transport: DATAGRAM}
     - delayMessages: {type: TcpPing, at: 3s, lasts: 1s, delay: 5ms, transport: STREAM}
 rumor: {protocol: rumor, logicalProcesses: 2}
-anti-entropy: {protocol: anti-entropy}
+anti-entropy: {protocol: anti-entropy, options: {persistence: MEMORY}}
 gossip: {protocol: gossip}
 broadcast: {protocol: broadcast}
 queue:

@@ -61,3 +61,24 @@ mutants:
       - in: gossip/PeerChoice
         replace: 'view.length : cluster.replicas() - 1);'
         by: 'view.length : requested);'
+  - name: recovers-no-deletions
+    fault: skips death certificates when it reads its log
+    known: model of a commit log with periodic syncs
+    edits:
+      - in: gossip/antientropy/EntryLog
+        replace: "batch.entries().forEach(map::restore);"
+        by: "batch.entries().stream().filter(entry -> !entry.isCertificate()).forEach(map::restore);"
+  - name: sync-without-the-disk
+    fault: completes a sync that never reached the disk
+    known: model of a commit log with periodic syncs
+    edits:
+      - in: gossip/antientropy/EntryLog
+        replace: "context.storage().sync(new Synced());"
+        by: "context.send(context.id(), new Synced());"
+  - name: never-syncs
+    fault: leaves its log in the page cache
+    known: model of a commit log with periodic syncs
+    edits:
+      - in: gossip/antientropy/AntiEntropyNode
+        replace: "log.sync(context);"
+        by: ""

@@ -1,6 +1,7 @@
 package dev.lockstep.protocol;
 
 import dev.lockstep.node.Internal;
+import dev.lockstep.random.Draws;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,8 @@ public final class LocalReplicas {
     private final int[] regionOf;
     private final Map<Integer, List<Integer>> replicasByRegion = new TreeMap<>();
 
+    private final Map<Integer, Integer> clientsByRegion = new TreeMap<>();
+
     /** The index of each client among the clients of its region. */
     private final int[] rankOf;
 
@@ -29,9 +32,9 @@ public final class LocalReplicas {
                     .add(replica);
         }
         replicasByRegion.replaceAll((region, ids) -> List.copyOf(ids));
-        Map<Integer, Integer> clients = new TreeMap<>();
+
         for (int client = replicas; client < regionOf.length; client++) {
-            rankOf[client] = clients.merge(regionOf[client], 1, Integer::sum) - 1;
+            rankOf[client] = clientsByRegion.merge(regionOf[client], 1, Integer::sum) - 1;
         }
     }
 
@@ -42,6 +45,26 @@ public final class LocalReplicas {
 
     public boolean isLocal(int client, int replica) {
         return client < regionOf.length && regionOf[client] == regionOf[replica];
+    }
+
+    /**
+     * Spreads the clients of a region over its replicas, or over all if it has none. If the clients are fewer, each gets a random
+     * replica from its own range: of 2 clients and 100 replicas, the second gets one from 50 to 99.
+     */
+    public int scatteredHomeOf(int client, Cluster cluster, long randomBits) {
+        List<Integer> local = of(client);
+        return local.isEmpty()
+                ? scatter(client - cluster.replicas(), cluster.clients(), cluster.replicas(), randomBits)
+                : local.get(scatter(
+                        rankOf[client], clientsByRegion.getOrDefault(regionOf[client], 0), local.size(), randomBits));
+    }
+
+    private static int scatter(long rank, int clients, int replicas, long randomBits) {
+        if (clients >= replicas || rank >= clients) {
+            return (int) (rank % replicas);
+        }
+        long first = rank * replicas / clients;
+        return (int) (first + Draws.below(randomBits, (rank + 1) * replicas / clients - first));
     }
 
     /** Assigns the clients of a region to its eligible replicas round-robin. Returns the fallback if it has none. */

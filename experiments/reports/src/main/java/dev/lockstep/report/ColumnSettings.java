@@ -79,6 +79,11 @@ final class ColumnSettings {
         return settings.isEmpty() ? List.of("not measured") : settings;
     }
 
+    /** Returns whether a protocol syncs on a timer, so that no response waits for it. */
+    static boolean syncsPeriodically(ProtocolScores column) {
+        return options(column, DURABILITY).stream().anyMatch(option -> option.endsWith("=PERIODIC"));
+    }
+
     /** Returns the matching options as {@code path=value}. */
     private static List<String> options(ProtocolScores column, Pattern wanted) {
         List<String> options = new ArrayList<>();

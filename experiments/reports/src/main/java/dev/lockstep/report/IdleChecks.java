@@ -22,6 +22,7 @@ final class IdleChecks {
             "replicas-catch-up",
             // anti-entropy
             "deletions-hold",
+            "keeps-synced-data",
             "newest-write-wins",
             "replicas-become-equal",
             "requests-end",

@@ -62,9 +62,9 @@ class ClientFailoverTest {
     @Test
     void anExitIsSilentAcrossAPartition() {
         RunResult result = run(
-                "protocol: gossip, clients: 1",
+                "protocol: gossip, clients: 3",
                 "workload: {script: [" + operation("3s", "GET") + "]}",
-                "faults: [partition: {groups: [[0], [1, 2, 3]], at: 1s, lasts: 4s}, kill: {node: 0, at: 2s}]");
+                "faults: [partition: {groups: [[0], [1, 2, 3, 4, 5]], at: 1s, lasts: 4s}, kill: {node: 0, at: 2s}]");
 
         assertThat(result.wholeRunLatency().maxMillis()).isBetween(1000.0, 1010.0);
     }
@@ -72,7 +72,7 @@ class ClientFailoverTest {
     @Test
     void anExitIsNoticedAfterTheDelayOfTheLink() {
         RunResult result = run(
-                "protocol: gossip, clients: 1, network: {topology: {mesh: {delay: 100ms}}}",
+                "protocol: gossip, clients: 3, network: {topology: {mesh: {delay: 100ms}}}",
                 "workload: {script: [" + operation("2s", "GET") + "]}",
                 "faults: [kill: {node: 0, at: 2s}]");
 
@@ -112,7 +112,7 @@ class ClientFailoverTest {
     @Test
     void aReplicaThatStaysDownCostsAClientOneTimeout() {
         RunResult result = run(
-                "protocol: gossip, clients: 1",
+                "protocol: gossip, clients: 3",
                 "workload: {closedLoop: {start: 1s, thinkTime: 100ms, operations: {readShare: 0}}}",
                 "faults: [crash: {node: 0, at: 2s}]");
 

@@ -26,6 +26,8 @@ final class ExchangeMeasure implements Measure {
             foundEqual++;
         } else if (event instanceof AntiEntropyEvent.Obsolete) {
             obsolete++;
+        } else if (event instanceof LogEvent.Recovered recovered) {
+            received -= recovered.entries();
         }
     }
 

@@ -24,7 +24,8 @@ final class RandomOptions {
                 draw.oneOf("depth", List.of(1, 2, 3)),
                 draw.rarely("certificates") ? certificates(period, cluster, draw) : base.certificates(),
                 draw.mostly("client timeout", base.answerTimeout(), List.of(period.dividedBy(2))),
-                draw.rarely("seeding") ? seeding(draw) : base.seeding());
+                draw.rarely("seeding") ? seeding(draw) : base.seeding(),
+                draw.mostly("persistence", base.persistence(), List.of(AntiEntropyOptions.Persistence.MEMORY)));
     }
 
     private static Certificates certificates(Duration period, Cluster cluster, KeyedDraw draw) {

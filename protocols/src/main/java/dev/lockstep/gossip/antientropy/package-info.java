@@ -11,6 +11,7 @@
  *       dormant.
  *   <li>{@link dev.lockstep.gossip.antientropy.Exchange} compares two {@link dev.lockstep.gossip.antientropy.HashTree}s
  *       from the root down to the keys that differ, so its cost grows with the size of the difference.
+ *   <li>{@link dev.lockstep.gossip.antientropy.EntryLog} keeps the map through a restart.
  * </ul>
  *
  * <p>Its types are for users.

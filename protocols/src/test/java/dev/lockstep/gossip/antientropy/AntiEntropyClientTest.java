@@ -16,14 +16,15 @@ import org.junit.jupiter.api.Test;
 
 class AntiEntropyClientTest {
 
-    private static final Cluster CLUSTER = new Cluster(3, 1);
+    private static final Cluster CLUSTER = new Cluster(3, 3);
     private static final KeyValueOperation READ = new KeyValueOperation.Get("k");
     private static final KeyValueOperation WRITE = new KeyValueOperation.Put("k", Value.of("v"));
 
     private final RecordingContext context = new RecordingContext(3);
 
     @Test
-    void aGossipClientRetriesReadsAtTheNextReplicaAndAbandonsWrites() {
+    void aGossipClientRetriesReadsAtAnotherReplicaAndAbandonsWrites() {
+        context.planDraws(0, 0);
         timeOut(new GossipProtocol(), WRITE, READ, READ);
         assertThat(context.emitted(ClientEvent.class)).containsExactly(new ClientEvent.Abandoned(0, "no answer"));
         assertThat(context.sentTo(1)).containsExactly(new Ask(1, READ), new Ask(2, READ));

@@ -181,6 +181,58 @@ class ExchangeTest {
         assertThat(ask(1, new Get("a")).value()).isNull();
     }
 
+    @Test
+    void aRestartRestoresDeletionsAndDormantCertificatesAlsoAfterCompaction() {
+        for (int writes : new int[] {1, 2_000}) {
+            AntiEntropyOptions options = options(
+                            Direction.PUSH_PULL, 2, new Certificates(Duration.ofSeconds(5), Duration.ofSeconds(100), 2))
+                    .with(Direction.PUSH_PULL, new Seeding(2, 0, 16));
+            start(options);
+            ask(0, new Delete("seed0"));
+            for (int i = 1; i <= writes; i++) {
+                ask(0, new Put("a", Value.of("v" + i)));
+            }
+            pass(0, Duration.ofSeconds(6));
+            contexts[0].storage().completeSync();
+            assertThat(contexts[0].storage().firstPosition() > 0).isEqualTo(writes > 1);
+            ask(0, new Put("a", Value.of("unsynced")));
+
+            contexts[0] = new RecordingContext(0, contexts[0].storage().afterLosingUnsynced());
+            nodes[0] = new AntiEntropyNode(options, new Cluster(2, 1), 0);
+            nodes[0].start(contexts[0]);
+
+            assertThat(ask(0, new Get("a")).value()).isEqualTo(Value.of("v" + writes));
+            assertThat(ask(0, new Get("seed0")).value()).isNull();
+            assertThat(ask(0, new Get("seed1")).value()).isNotNull();
+            assertThat(nodes[0].map().dormantCertificates())
+                    .extracting(Entry::key)
+                    .containsExactly("seed0");
+        }
+    }
+
+    @Test
+    void anOpenExchangePostponesTheNextUntilItEndsOrItsPeerStaysSilent() {
+        for (boolean responds : new boolean[] {true, false}) {
+            start(AntiEntropyOptions.DEFAULTS);
+            nodes[0].receive(contexts[0], 1, new AntiEntropyMessage.Compare(0, 1, new int[] {0}, new long[] {7}));
+            pass(0, Duration.ofSeconds(10));
+            assertThat(contexts[0].emitted(AntiEntropyEvent.ExchangeBegun.class))
+                    .isEmpty();
+
+            if (responds) {
+                nodes[1].receive(
+                        contexts[1],
+                        0,
+                        contexts[0].sentTo(1, AntiEntropyMessage.Done.class).get(0));
+                nodes[0].receive(contexts[0], 1, contexts[1].sentTo(0).get(0));
+            } else {
+                pass(0, Duration.ofSeconds(1));
+            }
+            assertThat(contexts[0].emitted(AntiEntropyEvent.ExchangeBegun.class))
+                    .hasSize(1);
+        }
+    }
+
     private int bytesFor(Seeding seeding) {
         start(AntiEntropyOptions.DEFAULTS.with(Direction.PUSH_PULL, seeding));
         exchange(0);
@@ -208,6 +260,7 @@ class ExchangeTest {
     private void start(AntiEntropyOptions options) {
         carried.clear();
         for (int i = 0; i < 2; i++) {
+            contexts[i] = new RecordingContext(i);
             nodes[i] = new AntiEntropyNode(options, new Cluster(2, 1), i);
             nodes[i].start(contexts[i]);
             contexts[i].clearEffects();
