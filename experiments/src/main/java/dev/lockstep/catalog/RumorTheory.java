@@ -74,6 +74,7 @@ final class RumorTheory {
         return options.timing() == Timing.SYNCHRONOUS
                 && options.connectionLimit() == 0
                 && options.peers().selection() == Selection.UNIFORM
+                && options.peers().graph() == null
                 && scenario.nodes() > 1
                 && scenario.faults().faults().isEmpty();
     }
@@ -162,7 +163,8 @@ final class RumorTheory {
     }
 
     private boolean isUniform() {
-        return options.peers().selection() == Selection.UNIFORM;
+        return options.peers().selection() == Selection.UNIFORM
+                && options.peers().graph() == null;
     }
 
     /** Returns whether all settings other than the protocol variant match the published tables. */

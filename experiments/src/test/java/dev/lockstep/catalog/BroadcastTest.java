@@ -11,6 +11,8 @@ import dev.lockstep.scenario.Scenario;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class BroadcastTest {
 
@@ -25,6 +27,33 @@ class BroadcastTest {
         assertThat(figure(flood, "relativeMessageRedundancy")).isBetween(2.0, 4.0);
         assertThat(figure(tree, "relativeMessageRedundancy")).isLessThan(0.5);
         assertThat(figure(tree, "lastDeliveryHops")).isGreaterThan(figure(flood, "lastDeliveryHops"));
+    }
+
+    @Test
+    void theTreeSettlesUnderConcurrentBroadcastsAndAfterARestart() {
+        RunResult result = Runner.run(Scenario.fromYaml("""
+                protocol: broadcast
+                nodes: 20
+                workload: {openLoop: {rate: 100, start: 1s}}
+                faults: [{crash: {node: 19, at: 6s, restartAfter: 5s}}]
+                window: {from: 12s}
+                duration: 15s
+                """), 1);
+        assertPassed(result);
+        assertThat(figure(result, "reliability")).isEqualTo(1);
+        assertThat(figure(result, "lastDeliverySeconds")).isLessThan(0.05);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10s, 40", "5s, 40"})
+    void aLoadWaitsForTheJoinsIfTheRunIsLongEnough(String duration, int messages) {
+        RunResult result = Runner.run(
+                Scenario.fromYaml(
+                        "{protocol: broadcast, workload: {openLoop: {rate: 10, arrivals: CONSTANT}}, duration: "
+                                + duration + "}"),
+                1);
+        assertPassed(result);
+        assertThat(figure(result, "messagesBroadcast")).isBetween(messages - 1.0, messages + 1.0);
     }
 
     private static RunResult run(Dissemination dissemination) {

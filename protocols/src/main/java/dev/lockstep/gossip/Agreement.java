@@ -1,6 +1,7 @@
 package dev.lockstep.gossip;
 
 import dev.lockstep.check.Examined;
+import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,12 @@ public interface Agreement {
      */
     default boolean isPossible() {
         return true;
+    }
+
+    /** Describes why convergence is not {@linkplain #isPossible possible}. */
+    @Internal
+    default String obstacle() {
+        return "some nodes know no peers and cannot discover any, or have given up on each other";
     }
 
     /**

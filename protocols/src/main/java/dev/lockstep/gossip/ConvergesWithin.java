@@ -104,7 +104,7 @@ public final class ConvergesWithin implements Invariant {
                 ? "the last disturbance, at " + lastDisturbanceNanos / NANOS_PER_SECOND + " s, was less than "
                         + boundNanos / NANOS_PER_SECOND + " s before the run ended at " + endNanos / NANOS_PER_SECOND
                         + " s"
-                : "some nodes know no peers and cannot discover any, or have given up on each other";
+                : agreement.obstacle();
         return List.of(new Undecided(name, "the end of the run", 0, reason));
     }
 

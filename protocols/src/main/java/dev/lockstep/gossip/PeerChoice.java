@@ -25,18 +25,22 @@ public final class PeerChoice {
 
     /**
      * Returns the view that a node creates at startup and passes to the other methods: a random sample of members with
-     * {@code PARTIAL}, otherwise an empty array.
+     * {@code PARTIAL}, its neighbours with a graph, otherwise an empty array.
      */
     public static int[] view(NodeContext context, Purpose purpose, Peers peers, Cluster cluster) {
+        Adjacency graph = peers.adjacency(cluster.replicas());
+        if (graph != null) {
+            return graph.neighbours(context.id());
+        }
         return peers.selection() == Selection.PARTIAL
                 ? uniform(context, purpose, cluster.replicas(), Math.min(peers.viewSize(), cluster.replicas() - 1))
                 : NO_VIEW;
     }
 
-    /** Selects one random peer. The cluster must have at least two members. */
+    /** Selects one random peer. The node must have one, which an isolated node of a graph does not. */
     public static int one(NodeContext context, Purpose purpose, Peers peers, Cluster cluster, int[] view) {
         long bits = context.draw(purpose);
-        return switch (peers.selection()) {
+        return switch (selectionOf(peers)) {
             case UNIFORM -> other(context.id(), (int) Draws.below(bits, cluster.replicas() - 1L));
             case PARTIAL -> view[(int) Draws.below(bits, view.length)];
             case SPATIAL, RING -> byDistance(context.id(), peers, cluster, bits);
@@ -50,8 +54,8 @@ public final class PeerChoice {
      */
     public static int[] some(
             NodeContext context, Purpose purpose, Peers peers, Cluster cluster, int[] view, int requested) {
-        int count = Math.min(requested, peers.selection() == Selection.PARTIAL ? view.length : cluster.replicas() - 1);
-        switch (peers.selection()) {
+        int count = Math.min(requested, selectionOf(peers) == Selection.PARTIAL ? view.length : cluster.replicas() - 1);
+        switch (selectionOf(peers)) {
             case UNIFORM -> {
                 return uniform(context, purpose, cluster.replicas(), count);
             }
@@ -70,6 +74,11 @@ public final class PeerChoice {
                 return chosen;
             }
         }
+    }
+
+    /** The neighbours in a graph are a partial view. */
+    private static Selection selectionOf(Peers peers) {
+        return peers.graph() == null ? peers.selection() : Selection.PARTIAL;
     }
 
     private static int[] uniform(NodeContext context, Purpose purpose, int members, int count) {

@@ -4,6 +4,7 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.KeyedDraw;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The policy by which a node selects gossip peers.
@@ -13,8 +14,13 @@ import java.util.List;
  *     falls with distance (see {@link Selection#SPATIAL}); in (0, 10]
  * @param viewSize with {@code PARTIAL}, the number of peers that a node knows; at least 1, and capped at the number of
  *     other members
+ * @param graph restricts a node's peers to its neighbours, and requires {@code UNIFORM}; null allows all members
  */
-public record Peers(Selection selection, double exponent, int viewSize) {
+public record Peers(
+        Selection selection,
+        double exponent,
+        int viewSize,
+        @Nullable OverlayGraph graph) {
 
     /** Uniform selection among all other members. */
     public static final Peers UNIFORM = new Peers(
@@ -36,20 +42,45 @@ public record Peers(Selection selection, double exponent, int viewSize) {
         if (!(exponent > 0 && exponent <= LARGEST_EXPONENT)) {
             throw new IllegalArgumentException("peers.exponent=" + exponent + " must be above 0 and at most 10");
         }
+        if (graph != null && selection != Selection.UNIFORM) {
+            throw new IllegalArgumentException("selection=" + selection + " must be UNIFORM with a graph");
+        }
         if (viewSize < 1) {
             throw new IllegalArgumentException("peers.viewSize=" + viewSize + " must be at least 1");
         }
     }
 
+    /** Creates a policy without a graph. */
+    public Peers(Selection selection, double exponent, int viewSize) {
+        this(selection, exponent, viewSize, null);
+    }
+
+    /** Returns uniform selection among a node's neighbours in a graph. */
+    public static Peers of(OverlayGraph graph) {
+        return new Peers(Selection.UNIFORM, UNIFORM.exponent, UNIFORM.viewSize, graph);
+    }
+
+    /** Returns the graph on this many replicas, or null if there is none. */
+    @Internal
+    public @Nullable Adjacency adjacency(int replicas) {
+        return graph == null ? null : Adjacency.of(graph, replicas);
+    }
+
+    /** Returns the number of replicas that can be peers of a node. */
+    @Internal
+    public int candidates(int node, int replicas) {
+        return graph == null ? replicas - 1 : Adjacency.of(graph, replicas).neighbours(node).length;
+    }
+
     /** Returns a copy with the given selection. */
     public Peers with(Selection newSelection) {
-        return new Peers(newSelection, exponent, viewSize);
+        return new Peers(newSelection, exponent, viewSize, graph);
     }
 
     /** Returns a random policy for exploration: usually this one, occasionally a partial view or a ring. */
     @Internal
     public Peers varied(int fanOut, KeyedDraw draw) {
-        if (!draw.rarely("peers")) {
+        if (graph != null || !draw.rarely("peers")) {
             return this;
         }
         return new Peers(
@@ -65,6 +96,7 @@ public record Peers(Selection selection, double exponent, int viewSize) {
      * @param fanOut the number of peers contacted at a time
      */
     public void validate(Cluster cluster, int fanOut) {
+        Adjacency.validate("peers.graph", graph, cluster.replicas());
         if (selection == Selection.PARTIAL && fanOut > viewSize) {
             throw new IllegalArgumentException("fanOut=" + fanOut
                     + " must be at most the number of members that a node knows, peers.viewSize=" + viewSize);

@@ -1,6 +1,7 @@
 package dev.lockstep.protocol;
 
 import dev.lockstep.node.Internal;
+import java.util.List;
 
 /** A built-in protocol whose cost has been measured as a function of the cluster size. */
 @Internal
@@ -8,6 +9,11 @@ public interface SizedProtocol {
 
     /** Returns what a cluster of this many replicas costs to simulate. */
     Sizing sizing(int replicas);
+
+    /** Returns notes on options that are valid but do not suit this many replicas, such as a graph that does not connect them. */
+    default List<String> sizeNotes(Record options, int replicas) {
+        return List.of();
+    }
 
     /** Estimates the live heap that a replica adds if a partition separates it from some others for this long. */
     default double partitionBytes(int replicas, int unreachable, double seconds, boolean linksRetransmit) {

@@ -7,6 +7,6 @@ import java.time.Duration;
 @Internal
 public interface SlowStart {
 
-    /** Returns the time of the run before which the measurement window does not open by itself. */
+    /** Returns the time of the run before which the measurement window does not open by itself, and a load without a start waits. */
     Duration readyAt(Record options);
 }

@@ -18,19 +18,22 @@ import java.util.function.LongUnaryOperator;
 final class LoadGate {
 
     /** Admits every request. */
-    static final LoadGate OPEN = new LoadGate(0, first -> first);
+    static final LoadGate OPEN = new LoadGate(0, 0, first -> first);
 
     private static final long NONE = -1;
 
     private final Group[] groups;
+    private final long earliestNanos;
     private final LongUnaryOperator releaseNanos;
 
     /**
      * Creates a closed gate.
      *
+     * @param earliestNanos the time before which no request is admitted
      * @param releaseNanos maps the time of a group's first request to the time at which its load starts even without a success
      */
-    LoadGate(int groups, LongUnaryOperator releaseNanos) {
+    LoadGate(int groups, long earliestNanos, LongUnaryOperator releaseNanos) {
+        this.earliestNanos = earliestNanos;
         this.releaseNanos = releaseNanos;
         this.groups = new Group[groups];
         Arrays.setAll(this.groups, group -> new Group());
@@ -50,7 +53,9 @@ final class LoadGate {
     void defer(Host host, int client, LongConsumer retry) {
         Group group = groups[client % groups.length];
         if (group.deferred.isEmpty()) {
-            host.schedule(Math.min(group.nextProbeNanos, releaseNanos.applyAsLong(group.firstNanos)), group);
+            host.schedule(
+                    Math.max(earliestNanos, Math.min(group.nextProbeNanos, releaseNanos.applyAsLong(group.firstNanos))),
+                    group);
         }
         group.deferred.add(retry);
     }
@@ -78,7 +83,9 @@ final class LoadGate {
         long nextProbeNanos;
 
         boolean admits(long nowNanos, long operationId) {
-            if (probeId == NONE) {
+            if (nowNanos < earliestNanos) {
+                return false;
+            } else if (probeId == NONE) {
                 firstNanos = nowNanos;
             } else if (nowNanos < Math.min(nextProbeNanos, releaseNanos.applyAsLong(firstNanos))) {
                 return false;

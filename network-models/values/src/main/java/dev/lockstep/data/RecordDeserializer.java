@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.deser.std.StdDeserializer;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.lockstep.node.FileText;
 import dev.lockstep.node.RecordClass;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
@@ -171,6 +172,9 @@ final class RecordDeserializer extends StdDeserializer<Object> {
             if (component.isAnnotationPresent(Share.class) && node.isTextual()) {
                 return share(node.textValue(), context);
             }
+            if (component.isAnnotationPresent(FileText.class) && node.isTextual()) {
+                return fileText(name, node.textValue(), context);
+            }
             JavaType componentType = context.constructType(
                     context.getAttribute(component.getType()) instanceof Class<?> subtype
                             ? subtype
@@ -231,6 +235,15 @@ final class RecordDeserializer extends StdDeserializer<Object> {
         }
         throw new FieldException(
                 context.getParser(), FieldException.Kind.VALUE, InputErrors.allowed(component.getType()));
+    }
+
+    private static String fileText(String field, String linesOrPath, DeserializationContext context)
+            throws FieldException {
+        try {
+            return TextFiles.linesOrFile(field, linesOrPath, field).text();
+        } catch (InvalidInputException e) {
+            throw FieldException.ofText(context.getParser(), e);
+        }
     }
 
     private static double share(String text, DeserializationContext context) throws FieldException {

@@ -5,19 +5,15 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.node.Internal;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Resolves the CSV files that a document refers to, first in the working directory and then next to the document. This
- * applies to the {@code csv} field of {@code trace} and {@code regions}, at any depth.
+ * Resolves the data files that a document refers to, first in the working directory and then next to the document. This
+ * applies to the {@code csv} field of {@code trace} and {@code regions} and the {@code edgeList} of {@code graph}, at any depth.
  */
 @Internal
 public final class RelativeFiles {
-
-    private static final List<String> OWNERS = List.of("trace", "regions");
-    private static final String FIELD = "csv";
 
     private final Path document;
 
@@ -56,10 +52,11 @@ public final class RelativeFiles {
 
     private void resolve(String path, String name, JsonNode tree) {
         if (tree instanceof ObjectNode object) {
-            JsonNode file = object.path(FIELD);
-            if (OWNERS.contains(name) && file.isTextual() && !TextFiles.isLines(file.textValue())) {
-                String found = find(path + "." + FIELD, file.textValue());
-                object.put(FIELD, isEmbedding ? TextFiles.read(FIELD, found) : found);
+            String key = fileFieldOf(name);
+            JsonNode file = object.path(key);
+            if (!key.isEmpty() && file.isTextual() && !TextFiles.isLines(file.textValue())) {
+                String found = find(path + "." + key, file.textValue());
+                object.put(key, isEmbedding ? TextFiles.read(key, found) : found);
             }
             for (Map.Entry<String, JsonNode> field : object.properties()) {
                 resolve(
@@ -71,6 +68,14 @@ public final class RelativeFiles {
         for (int i = 0; tree.isArray() && i < tree.size(); i++) {
             resolve(path + "[" + i + "]", "", tree.get(i));
         }
+    }
+
+    private static String fileFieldOf(String owner) {
+        return switch (owner) {
+            case "trace", "regions" -> "csv";
+            case "graph" -> "edgeList";
+            default -> "";
+        };
     }
 
     private String find(String path, String name) {

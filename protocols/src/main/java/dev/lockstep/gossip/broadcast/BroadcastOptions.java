@@ -3,10 +3,14 @@ package dev.lockstep.gossip.broadcast;
 import static dev.lockstep.protocol.OptionChecks.requireAtLeast;
 import static dev.lockstep.protocol.OptionChecks.requirePositive;
 
+import dev.lockstep.gossip.Adjacency;
 import dev.lockstep.gossip.Generations;
+import dev.lockstep.gossip.OverlayGraph;
 import dev.lockstep.protocol.AtEdges;
 import dev.lockstep.protocol.AtEdges.Guarantees;
+import dev.lockstep.protocol.Cluster;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Options for broadcast over a HyParView overlay. {@link #DEFAULTS} uses the values of the HyParView and Plumtree
@@ -23,6 +27,7 @@ import java.time.Duration;
  * @param graftTimeout with {@code TREE}, how long a node waits for an announced message before it requests it; positive
  * @param joinWindow the interval over which the nodes' initial joins are staggered, in id order; not negative
  * @param retryTimeout how long a client waits for an acknowledgment before it publishes to another node; positive
+ * @param graph fixed neighbours that replace HyParView, with its joins, keep-alives and shuffles; null for HyParView
  */
 @AtEdges(Guarantees.ALL)
 public record BroadcastOptions(
@@ -33,7 +38,8 @@ public record BroadcastOptions(
         int patience,
         Duration graftTimeout,
         Duration joinWindow,
-        Duration retryTimeout) {
+        Duration retryTimeout,
+        @Nullable OverlayGraph graph) {
 
     /** The default options: Plumtree over {@link Views#DEFAULTS}, with one keep-alive per second. */
     public static final BroadcastOptions DEFAULTS = new BroadcastOptions(
@@ -64,16 +70,35 @@ public record BroadcastOptions(
         requirePositive("retryTimeout", retryTimeout);
     }
 
+    /** Creates options for a HyParView overlay. */
+    public BroadcastOptions(
+            Dissemination dissemination,
+            int fanOut,
+            Views views,
+            Duration keepAlive,
+            int patience,
+            Duration graftTimeout,
+            Duration joinWindow,
+            Duration retryTimeout) {
+        this(dissemination, fanOut, views, keepAlive, patience, graftTimeout, joinWindow, retryTimeout, null);
+    }
+
+    /** Returns a copy with a fixed overlay. */
+    public BroadcastOptions withGraph(OverlayGraph newGraph) {
+        return new BroadcastOptions(
+                dissemination, fanOut, views, keepAlive, patience, graftTimeout, joinWindow, retryTimeout, newGraph);
+    }
+
     /** Returns a copy with the given dissemination strategy. */
     public BroadcastOptions withDissemination(Dissemination newDissemination) {
         return new BroadcastOptions(
-                newDissemination, fanOut, views, keepAlive, patience, graftTimeout, joinWindow, retryTimeout);
+                newDissemination, fanOut, views, keepAlive, patience, graftTimeout, joinWindow, retryTimeout, graph);
     }
 
     /** Validates the options against each other. Any cluster size is allowed, including a single node. */
     void validate() {
         int known = views.active() + views.passive();
-        if (dissemination == Dissemination.RUMOR && fanOut > known) {
+        if (graph == null && dissemination == Dissemination.RUMOR && fanOut > known) {
             throw new IllegalArgumentException("fanOut=" + fanOut
                     + " must be at most the number of members that a node knows, views.active + views.passive = "
                     + known);
@@ -81,8 +106,9 @@ public record BroadcastOptions(
     }
 
     /** Returns the time for which a node remembers a message, at least. */
-    long generationNanos() {
-        return Generations.lengthNanos(Generations.ROUNDS, graftTimeout, retryTimeout);
+    long generationNanos(Cluster cluster) {
+        long hops = graph == null ? 0 : Adjacency.of(graph, cluster.replicas()).diameterBound();
+        return Generations.lengthNanos(Math.max(Generations.ROUNDS, 2 * hops), graftTimeout, retryTimeout);
     }
 
     /** The strategy by which messages are forwarded. */

@@ -9,5 +9,7 @@ enum BroadcastTimer implements Timer {
     /** Starts a passive view shuffle. */
     SHUFFLE,
     /** An announced message has not arrived within the graft timeout. */
-    MISSING
+    MISSING,
+    /** Ends a generation of messages on a fixed graph, which has no keep-alives. */
+    FORGET
 }

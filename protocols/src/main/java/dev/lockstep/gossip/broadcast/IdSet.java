@@ -16,6 +16,12 @@ final class IdSet {
         this.ids = new int[capacity];
     }
 
+    /** Creates a full set that owns an array of distinct ids. */
+    IdSet(int[] ids) {
+        this.ids = ids;
+        this.size = ids.length;
+    }
+
     int size() {
         return size;
     }

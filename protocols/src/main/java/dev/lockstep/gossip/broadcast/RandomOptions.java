@@ -23,7 +23,8 @@ final class RandomOptions {
                 draw.oneOf("patience", List.of(2, 3)),
                 rarelyHalved("graft", base.graftTimeout(), draw),
                 draw.mostly("join window", base.joinWindow(), List.of(Duration.ZERO, base.keepAlive())),
-                rarelyHalved("retry", base.retryTimeout(), draw));
+                rarelyHalved("retry", base.retryTimeout(), draw),
+                base.graph());
     }
 
     private static BroadcastOptions.Views views(BroadcastOptions.Views base, KeyedDraw draw) {

@@ -6,6 +6,7 @@ import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.check.Undecided;
+import dev.lockstep.gossip.Adjacency;
 import dev.lockstep.gossip.Delivery;
 import dev.lockstep.gossip.Taken;
 import dev.lockstep.host.NodeLifecycle;
@@ -13,8 +14,10 @@ import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Synchrony;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that rumors die out: once no rumor has been injected and no node has crashed or restarted for the bound, no
@@ -25,6 +28,7 @@ final class InterestEnds implements Invariant {
     private final long boundNanos;
     private final BitSet up = new BitSet();
     private final Cluster cluster;
+    private final @Nullable Adjacency graph;
     private long lastDisturbanceNanos;
     private long quietPeriods;
     private boolean hasRumor;
@@ -42,6 +46,7 @@ final class InterestEnds implements Invariant {
         hot = new int[cluster.replicas()];
         mayStarve = options.connectionLimit() > 0;
         this.cluster = cluster;
+        graph = options.peers().adjacency(cluster.replicas());
         lastDisturbanceNanos = synchrony.since().toNanos();
         boundNanos = bound.toNanos();
     }
@@ -76,15 +81,16 @@ final class InterestEnds implements Invariant {
                     && (event instanceof NodeLifecycle.Started || event instanceof NodeLifecycle.Crashed)) {
                 up.set(node, event instanceof NodeLifecycle.Started);
             }
-        } else if (event instanceof RumorEvent.Told && isDue(timeNanos)) {
+        } else if (event instanceof RumorEvent.Told && isDue(timeNanos) && hasLivePeer(node)) {
             throw stillSpreading(node);
         }
     }
 
     @Override
     public void finish(long endNanos) {
-        if (!infective.isEmpty() && !mayStarve && isDue(endNanos)) {
-            throw stillSpreading(infective.nextSetBit(0));
+        int spreading = infective.stream().filter(this::hasLivePeer).findFirst().orElse(-1);
+        if (spreading >= 0 && !mayStarve && isDue(endNanos)) {
+            throw stillSpreading(spreading);
         }
         hasEndedQuietly = isDue(endNanos);
     }
@@ -130,5 +136,10 @@ final class InterestEnds implements Invariant {
      */
     private boolean isDue(long timeNanos) {
         return timeNanos - lastDisturbanceNanos > boundNanos && up.cardinality() > 1;
+    }
+
+    /** A node whose neighbours are all down is exempt, like a sole survivor. */
+    private boolean hasLivePeer(int node) {
+        return graph == null || Arrays.stream(graph.neighbours(node)).anyMatch(up::get);
     }
 }

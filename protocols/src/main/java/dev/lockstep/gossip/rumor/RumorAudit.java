@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /** Audits a node's contacts and its loss of interest (Demers et al., section 1.4). To bound the cost, it follows one hot rumor at a time. */
 final class RumorAudit extends NodeAudit<RumorNode> {
     private final RumorOptions options;
-    private final int fanOut;
+    private final int replicas;
     private long cycle;
     private int hot;
     private @Nullable Followed followed;
@@ -52,7 +52,7 @@ final class RumorAudit extends NodeAudit<RumorNode> {
     RumorAudit(RumorNode node, RumorOptions options, Cluster cluster) {
         super(node);
         this.options = options;
-        this.fanOut = Math.min(options.fanOut(), cluster.replicas() - 1);
+        this.replicas = cluster.replicas();
     }
 
     @Override
@@ -163,6 +163,7 @@ final class RumorAudit extends NodeAudit<RumorNode> {
                         ? node.cycle() >= effects.startNanos() / periodNanos
                         : node.cycle() == cycle + 1,
                 "the timer starts a cycle");
+        int fanOut = Math.min(options.fanOut(), options.peers().candidates(effects.id(), replicas));
         checkAtMost(effects.sent().size(), fanOut, "a cycle has at most fanOut contacts");
         if (mustContact(options.isSynchronous() ? node.cycle() : RumorMessage.NO_CYCLE)) {
             checkEqual(

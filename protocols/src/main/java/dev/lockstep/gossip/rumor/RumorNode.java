@@ -137,7 +137,7 @@ final class RumorNode implements Node {
     }
 
     private void contactPeers(NodeContext context) {
-        if (options.fanOut() == 1 && cluster.replicas() > 1) {
+        if (options.fanOut() == 1 && cluster.replicas() > 1 && options.peers().graph() == null) {
             startContact(context, PeerChoice.one(context, RumorPurpose.PEER, options.peers(), cluster, view));
             return;
         }

@@ -182,7 +182,7 @@ public record RumorOptions(
 
     /** Returns the time for which a node remembers a rumor, at least. On a ring, it may have to pass every node. */
     long generationNanos(Cluster cluster) {
-        long hops = peers.selection() == Peers.Selection.RING ? cluster.replicas() : 0;
+        long hops = peers.selection() == Peers.Selection.RING || peers.graph() != null ? cluster.replicas() : 0;
         return Generations.lengthNanos(Math.max(Generations.ROUNDS, 2 * hops), period, retryTimeout);
     }
 

@@ -21,9 +21,9 @@ class BroadcastAuditTest {
     @Test
     void aNodeThatDoesNotPruneIsFound() {
         audited.start(context);
-        audited.receive(context, 1, new Gossip(7, 1, 1));
+        audited.receive(context, 1, new Gossip(7, 1, 1, 0));
 
-        assertThatThrownBy(() -> audited.receive(context, 2, new Gossip(7, 1, 1)))
+        assertThatThrownBy(() -> audited.receive(context, 2, new Gossip(7, 1, 1, 0)))
                 .hasMessageContaining("a duplicate prunes");
     }
 

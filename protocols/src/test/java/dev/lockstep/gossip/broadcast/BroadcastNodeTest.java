@@ -28,7 +28,7 @@ class BroadcastNodeTest {
 
     private static final int SELF = 9;
     private static final Cluster CLUSTER = new Cluster(20, 1);
-    private static final Gossip MESSAGE = new Gossip(4, 100, 3);
+    private static final Gossip MESSAGE = new Gossip(4, 100, 3, 0);
 
     private final RecordingContext context = new RecordingContext(SELF);
     private BroadcastNode node;
@@ -155,7 +155,7 @@ class BroadcastNodeTest {
         context.clearEffects();
         node.receive(context, 1, MESSAGE);
         assertThat(context.sent()).hasSize(4).extracting(Effect.Sent::to).doesNotHaveDuplicates();
-        assertThat(context.sent()).extracting(Effect.Sent::message).containsOnly(new Gossip(4, 100, 4));
+        assertThat(context.sent()).extracting(Effect.Sent::message).containsOnly(new Gossip(4, 100, 4, 0));
     }
 
     @Test
@@ -164,11 +164,11 @@ class BroadcastNodeTest {
         connect(1, 2);
         context.clearEffects();
         node.receive(context, 1, MESSAGE);
-        assertThat(context.sentTo(2)).containsExactly(new Gossip(4, 100, 4));
+        assertThat(context.sentTo(2)).containsExactly(new Gossip(4, 100, 4, 0));
         node.receive(context, 2, MESSAGE);
-        assertThat(context.sentTo(2)).contains(new Prune());
+        assertThat(context.sentTo(2)).contains(new Prune(0));
         context.clearEffects();
-        node.receive(context, 1, new Gossip(5, 100, 0));
+        node.receive(context, 1, new Gossip(5, 100, 0, 0));
         assertThat(context.sentTo(2)).containsExactly(new Announce(5));
     }
 
@@ -191,10 +191,10 @@ class BroadcastNodeTest {
         start(Dissemination.TREE);
         connect(1, 2);
         node.receive(context, 1, MESSAGE);
-        node.receive(context, 2, new Prune());
+        node.receive(context, 2, new Prune(0));
         context.clearEffects();
         node.receive(context, 2, new Graft(4));
-        assertThat(context.sentTo(2)).containsExactly(new Gossip(4, 100, 4));
+        assertThat(context.sentTo(2)).containsExactly(new Gossip(4, 100, 4, 0));
     }
 
     @Test

@@ -41,6 +41,8 @@ record Exclusion(List<String> protocols, List<String> items, String reason) {
             of(List.of("swim"), "changes only the size of messages", "options.extensions.memberBytes"),
             of(PBFT, "every crash would count against f", "options.persistence=MEMORY"),
             of(PBFT, "one Byzantine replica could forge a result", "options.clients.replyQuorum=1"),
+            of(EPIDEMICS, "the user chooses the graph, and generated options keep it", "options.peers.graph"),
+            of(List.of("broadcast"), "the user chooses the graph, and generated options keep it", "options.graph"),
             of(EPIDEMICS, "requires a topology with regions", "options.peers.selection=SPATIAL"),
             of(
                     ANY,

@@ -1,0 +1,93 @@
+package dev.lockstep.gossip;
+
+import dev.lockstep.node.FileText;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A fixed, undirected graph of the replicas, which gossip only with their neighbours.
+ *
+ * @param shape the source of the edges
+ * @param degree with {@code TREE}, the children of a node, at least 1; with {@code SMALL_WORLD}, the mean number of neighbours, even
+ * @param rewiring with {@code SMALL_WORLD}, the probability that an edge leads to a random node
+ * @param seed with {@code SMALL_WORLD}, selects the graph, independently of the run's seed
+ * @param edgeList with {@code EDGE_LIST}, lines that begin with two node ids. A scenario file may name a file instead
+ */
+public record OverlayGraph(
+        Shape shape,
+        int degree,
+        double rewiring,
+        long seed,
+        @FileText @Nullable String edgeList) {
+
+    /**
+     * Validates the values. The edges are validated with the scenario, which has the number of nodes.
+     *
+     * @throws IllegalArgumentException if a value is out of range
+     */
+    public OverlayGraph {
+        if (degree < 1) {
+            throw new IllegalArgumentException("degree=" + degree + " must be at least 1");
+        }
+        if (shape == Shape.SMALL_WORLD && degree % 2 != 0) {
+            throw new IllegalArgumentException("degree=" + degree + " must be even with shape=SMALL_WORLD");
+        }
+        if (!(rewiring >= 0 && rewiring <= 1)) {
+            throw new IllegalArgumentException("rewiring=" + rewiring + " must be between 0 and 1");
+        }
+        if (edgeList != null) {
+            if (shape != Shape.EDGE_LIST) {
+                throw new IllegalArgumentException("shape=" + shape + " must be EDGE_LIST or omitted with an edgeList");
+            }
+            // The line break distinguishes it from a file name. Interning makes each node's lookup of the graph O(1).
+            edgeList = (edgeList.endsWith("\n") ? edgeList : edgeList + "\n").intern();
+        }
+    }
+
+    /** Returns a generated graph with degree 4, rewiring 0.1 and seed 1. */
+    public static OverlayGraph of(Shape shape) {
+        return of(shape, null);
+    }
+
+    private static OverlayGraph of(Shape shape, @Nullable String edgeList) {
+        return new OverlayGraph(shape, 4, 0.1, 1, edgeList);
+    }
+
+    /** Returns the graph that the text of an edge list describes. */
+    public static OverlayGraph ofEdgeList(String lines) {
+        return of(Shape.EDGE_LIST, lines);
+    }
+
+    /** Returns the values of the fields that a document omits. */
+    static OverlayGraph defaults() {
+        return of(Shape.EDGE_LIST);
+    }
+
+    /** Lets a document write {@code GRID} for {@code {shape: GRID}}. */
+    static SortedMap<String, OverlayGraph> presets() {
+        SortedMap<String, OverlayGraph> presets = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        for (Shape shape : Shape.values()) {
+            if (shape != Shape.EDGE_LIST) {
+                presets.put(shape.name(), of(shape));
+            }
+        }
+        return presets;
+    }
+
+    /** The source of a graph's edges. */
+    public enum Shape {
+        /** The lines of {@code edgeList}. */
+        EDGE_LIST,
+        /** A path in id order. */
+        LINE,
+        /** A cycle in id order. */
+        RING,
+        /** Rows of {@code ceil(sqrt(n))} nodes, without wrapping. The last row may be shorter. */
+        GRID,
+        /** A tree with root 0, filled level by level. */
+        TREE,
+        /** A ring lattice with randomly rewired edges (Watts and Strogatz 1998). */
+        SMALL_WORLD
+    }
+}
