@@ -26,17 +26,17 @@ class OverlayGraphTest {
     @TempDir
     Path directory;
 
-    /** A flood takes the eccentricity of its origin, node 0. Each edge outside a spanning tree carries two redundant copies. */
+    /** A flood takes the eccentricity of its origin, here each node once. Each edge outside a spanning tree carries two redundant copies. */
     @ParameterizedTest
-    @CsvSource({"GRID, 8, 40", "LINE, 24, 24", "TREE, 3, 24", "RING, 12, 25"})
-    void maelstromsBroadcastExerciseAgreesWithArithmetic(String graph, int hops, int edges) {
+    @CsvSource({"GRID, 6.4, 40", "LINE, 18.24, 24", "TREE, 4.56, 24", "RING, 12, 25"})
+    void maelstromsBroadcastExerciseAgreesWithArithmetic(String graph, double hops, int edges) {
         RunResult result = Runner.run(Scenario.fromYaml("""
                 protocol: broadcast
                 nodes: 25
                 clients: 1
                 options: {dissemination: FLOOD, graph: %s}
                 network: {topology: {mesh: {delay: 100ms, clientDelay: 0ms}}}
-                workload: {openLoop: {rate: 5, stop: 5s}}
+                workload: {openLoop: {rate: 5, arrivals: CONSTANT, start: 1s, stop: 5900ms}}
                 duration: 10s
                 """.formatted(graph)), 1);
         assertPassed(result);
