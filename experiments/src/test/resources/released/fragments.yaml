@@ -71,6 +71,8 @@ systems:
   - {protocol: rumor, oneOf: *sizes}
   - {protocol: anti-entropy, oneOf: *sizes}
   - {protocol: broadcast, oneOf: *sizes}
+  - {protocol: broadcast, nodes: 16, oneOf: [{options: {graph: GRID}}]}
+  - {protocol: rumor, nodes: 16, oneOf: [{options: {peers: {graph: SMALL_WORLD}}}]}
   - {protocol: broadcast, nodes: 40, duration: 12s, oneOf: [{network: {ordering: DATAGRAM, loss: 0.05}}]}
   - {protocol: queue, oneOf: [{options: {capacity: 10, serviceTime: 5ms}}]}
   - protocol: server

@@ -7,14 +7,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.lockstep.gossip.Adjacency;
 import dev.lockstep.gossip.OverlayGraph;
 import dev.lockstep.gossip.OverlayGraph.Shape;
+import dev.lockstep.gossip.broadcast.BroadcastEvent;
+import dev.lockstep.host.Observer;
 import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckStatus;
+import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,19 +31,30 @@ class OverlayGraphTest {
     @TempDir
     Path directory;
 
-    /** A flood takes the eccentricity of its origin, here each node once. Each edge outside a spanning tree carries two redundant copies. */
+    /** A flood takes the eccentricity of its origin. Each edge outside a spanning tree carries two redundant copies. */
     @ParameterizedTest
-    @CsvSource({"GRID, 6.4, 40", "LINE, 18.24, 24", "TREE, 4.56, 24", "RING, 12, 25"})
-    void maelstromsBroadcastExerciseAgreesWithArithmetic(String graph, double hops, int edges) {
-        RunResult result = Runner.run(Scenario.fromYaml("""
+    @CsvSource({"GRID, 40", "LINE, 24", "TREE, 24", "RING, 25"})
+    void maelstromsBroadcastExerciseAgreesWithArithmetic(Shape graph, int edges) {
+        List<Integer> origins = new ArrayList<>();
+        Observer observer = (nanos, node, event) -> {
+            if (event instanceof BroadcastEvent.Broadcast) {
+                origins.add(node);
+            }
+        };
+        RunResult result = Runner.prepare(Scenario.fromYaml("""
                 protocol: broadcast
                 nodes: 25
                 clients: 1
                 options: {dissemination: FLOOD, graph: %s}
                 network: {topology: {mesh: {delay: 100ms, clientDelay: 0ms}}}
-                workload: {openLoop: {rate: 5, arrivals: CONSTANT, start: 1s, stop: 5900ms}}
+                workload: {openLoop: {rate: 20, stop: 5s}}
                 duration: 10s
-                """.formatted(graph)), 1);
+                """.formatted(graph)), 1, List.of(observer))
+                .execute(ProgressListener.NONE);
+        double hops = origins.stream()
+                .mapToInt(node -> eccentricity(graph, node))
+                .average()
+                .orElseThrow();
         assertPassed(result);
         assertThat(result.measures().get("reliability").doubleValue()).isEqualTo(1);
         assertThat(result.measures().get("lastDeliveryHops").doubleValue()).isEqualTo(hops);
@@ -104,6 +120,16 @@ class OverlayGraphTest {
                 .isEqualTo(40_000);
         assertThat(graph.diameterBound()).isLessThan(60);
         assertThat(Adjacency.of(OverlayGraph.of(Shape.SMALL_WORLD), 10_000)).isSameAs(graph);
+    }
+
+    private static int eccentricity(Shape graph, int node) {
+        return switch (graph) {
+            case GRID -> 4 + Math.abs(node / 5 - 2) + Math.abs(node % 5 - 2);
+            case LINE -> Math.max(node, 24 - node);
+            // the deepest nodes, 21 to 24, are below 5, 1 and 0
+            case TREE -> node <= 1 ? 3 : node <= 8 ? 4 : 5;
+            default -> 12;
+        };
     }
 
     private static void assertStatus(Scenario scenario, String name, CheckStatus status) {

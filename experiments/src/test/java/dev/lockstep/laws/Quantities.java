@@ -119,7 +119,7 @@ final class Quantities implements ToDoubleFunction<String> {
         // final reads continue after the duration
         long loadNanos =
                 Longs.min(run.endNanos, stop.toNanos(), scenario.duration().toNanos())
-                        - scenario.workload().start().toNanos()
+                        - Math.max(scenario.workload().start().toNanos(), awaitedJoinsNanos())
                         - (scenario.workload().awaitsCluster() ? heldNanos() : 0);
         values.put("$loadSeconds", onlyIf(loadNanos > 0, loadNanos / 1e9));
         values.put("$meanInFlight", onlyIf(loadNanos > 0, integrateInFlight() / loadNanos));
@@ -155,6 +155,16 @@ final class Quantities implements ToDoubleFunction<String> {
         return run.events(ClientEvent.Invoked.class)
                 .filter(event -> event.nanos() >= fromNanos && event.nanos() <= untilNanos)
                 .anyMatch(event -> !served.contains(event.content().operationId()));
+    }
+
+    /** Returns the end of an overlay's joins if the load has waited for it, and otherwise 0. */
+    private long awaitedJoinsNanos() {
+        if (!(scenario.options() instanceof BroadcastOptions options)
+                || !scenario.workload().awaitsCluster()) {
+            return 0;
+        }
+        long readyNanos = new BroadcastProtocol().readyAt(options).toNanos();
+        return run.events(ClientEvent.Invoked.class).allMatch(event -> event.nanos() >= readyNanos) ? readyNanos : 0;
     }
 
     /** Returns the time from a group's first request to its first success or the window, on average over the groups. */
