@@ -33,14 +33,16 @@ class AbsentMetricsTest {
                 .containsEntry("crashesPartlyDetected", 0L)
                 .containsKeys("lastDetectionMaxSeconds", "lastWrongViewSeconds");
         assertThat(metrics(swim + "6s"))
-                .containsEntry("crashesUndetected", 1L)
+                .containsEntry("crashesUndetected", 0L)
+                .containsEntry("crashesInFlight", 1L)
                 .doesNotContainKeys("firstDetectionMeanSeconds", "lastDetectionMaxSeconds", "lastWrongViewSeconds");
         assertThat(run(swim + "6s").lowerBounds()).contains("firstDetectionMeanSeconds", "lastDetectionMaxSeconds");
         long justDetectedMillis = 5_001
                 + (long) (1_000
                         * complete.getOrDefault("firstDetectionMaxSeconds", 0).doubleValue());
         assertThat(metrics(swim + justDetectedMillis + "ms"))
-                .containsEntry("crashesPartlyDetected", 1L)
+                .containsEntry("crashesPartlyDetected", 0L)
+                .containsEntry("crashesInFlight", 1L)
                 .containsKey("firstDetectionMeanSeconds")
                 .doesNotContainKey("lastDetectionMaxSeconds");
     }

@@ -64,7 +64,7 @@ class MetricRegistryTest {
         assertThat(MetricRegistry.of(scenario("protocol: " + protocol + ", nodes: 8, clients: 2, groups: 2"))
                         .specific())
                 .filteredOn(Metric::isHeadline)
-                .hasSizeBetween(2, 4)
+                .hasSizeBetween(2, 8)
                 .extracting(Metric::direction)
                 .isSubsetOf(Metric.Direction.HIGHER, Metric.Direction.LOWER);
     }

@@ -11,6 +11,7 @@ import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.Relation;
 import dev.lockstep.metric.ResourceMetrics;
 import dev.lockstep.protocol.Metric;
+import dev.lockstep.protocol.SpreadMetrics;
 import dev.lockstep.scenario.HeapGrowth;
 import dev.lockstep.scenario.RunResult;
 import java.time.Duration;
@@ -44,6 +45,7 @@ final class Threshold {
     private final List<Breach> breaches = new ArrayList<>();
     private long breachCount;
     private String whyAbsent = "no value";
+    private String hint = "";
     private int runs;
     private int violations;
     private int missing;
@@ -89,6 +91,10 @@ final class Threshold {
                 new Threshold(NumberText.strip(text), measure, Relation.of(form.group(2)), bound, windowNanos);
         if (ResourceMetrics.isResource(metric.name()) && !metric.absence().isEmpty()) {
             threshold.whyAbsent = "no value, which happens when " + metric.absence();
+        }
+        if (metrics.onlyAcceptsItems() && metric.name().matches(".*[lL]atency.*Millis")) {
+            threshold.hint =
+                    "; gossip's latency ends when one node accepts an item, so see " + SpreadMetrics.DELIVERY_P99;
         }
         return threshold;
     }
@@ -284,7 +290,8 @@ final class Threshold {
         if (runs == 1) {
             return (isMet() ? "met: " : "CROSSED: ")
                     + value
-                    + (window == null || worstRun == null ? "" : " in the worst window");
+                    + (window == null || worstRun == null ? "" : " in the worst window")
+                    + hint;
         }
         String missing = this.missing == 0
                 ? ""
@@ -293,7 +300,8 @@ final class Threshold {
         return (isMet()
                         ? "met in all " + runs + " runs"
                         : "CROSSED in " + violations + " of " + runs + " runs" + missing)
-                + worst;
+                + worst
+                + hint;
     }
 
     ThresholdMeasure measure() {

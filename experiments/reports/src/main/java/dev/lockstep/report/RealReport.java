@@ -4,6 +4,7 @@ import dev.lockstep.measure.LatencyHistogram;
 import dev.lockstep.measure.WindowRequests;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.page.Chart;
+import dev.lockstep.page.Fact;
 import dev.lockstep.page.Facts;
 import dev.lockstep.page.Tone;
 import dev.lockstep.page.Verdict;
@@ -121,10 +122,14 @@ public final class RealReport {
 
     /** The window has a sentence of its own, which includes that of the simulation. */
     private static Facts service(RunResult result) {
-        return new Facts(
-                Stream.concat(RunSummary.ofClients(result).stream(), RunSentences.service(result).items().stream())
-                        .filter(fact -> !fact.label().equals("window"))
-                        .toList());
+        return new Facts(Stream.of(
+                        RunSummary.ofClients(result),
+                        RunSentences.spread(result).map(text -> new Fact("spreading", text)).stream()
+                                .toList(),
+                        RunSentences.service(result).items())
+                .flatMap(List::stream)
+                .filter(fact -> !fact.label().equals("window"))
+                .toList());
     }
 
     /** Returns charts that overlay both latency distributions. */

@@ -1,5 +1,6 @@
 package dev.lockstep.report;
 
+import com.google.common.collect.Lists;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.measure.Availability;
 import dev.lockstep.measure.LatencyStatistic;
@@ -30,6 +31,15 @@ final class RunHeadlines {
 
     /** Returns the headlines of a run, or no block if it measured nothing. */
     static List<Block> of(RunResult result, MetricRegistry metrics) {
+        if (metrics.spreadsItems()) {
+            List<Block> blocks = new ArrayList<>();
+            Lists.partition(SpreadReport.items(result, metrics), MAX_ITEMS)
+                    .forEach(row -> blocks.add(new Headlines(row)));
+            if (result.operations().invoked() > 0 && !metrics.onlyAcceptsItems()) {
+                blocks.addAll(block(ofClients(result)));
+            }
+            return blocks;
+        }
         if (result.operations().invoked() > 0) {
             return block(ofClients(result));
         }
@@ -81,7 +91,7 @@ final class RunHeadlines {
     /** Returns the measured headline metrics, or else the first of the protocol that can be better or worse. */
     static List<String> names(MetricRegistry metrics, Set<String> measured) {
         List<String> marked =
-                metrics.headlines().stream().filter(measured::contains).toList();
+                metrics.leading().stream().filter(measured::contains).toList();
         return !marked.isEmpty()
                 ? marked
                 : metrics.withReported(measured).specific().stream()

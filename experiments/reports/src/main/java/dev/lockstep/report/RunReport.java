@@ -82,6 +82,7 @@ public final class RunReport {
     static void addDetails(Report report, RunResult result, RunDetails details, MetricRegistry metrics) {
         RunCharts charts = new RunCharts(result);
         report.highlights(() -> result.held() ? RunHeadlines.of(result, metrics) : List.of())
+                .highlights(() -> SpreadReport.chart(details.reachByAge()))
                 .highlights(() -> new TimeCharts(result).overview());
         if (result.operations().invoked() > 0) {
             addOperations(report, result, details, charts);

@@ -6,6 +6,7 @@ import dev.lockstep.measure.Availability;
 import dev.lockstep.measure.LeaseMeasure;
 import dev.lockstep.measure.LinearizableClients;
 import dev.lockstep.measure.OperationCounts;
+import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.page.Fact;
 import dev.lockstep.page.Facts;
 import dev.lockstep.protocol.LowerBound;
@@ -26,14 +27,6 @@ import org.jspecify.annotations.Nullable;
 final class RunSentences {
 
     private static final int MANY_OUTAGES = 10;
-    private static final List<String> OF_SPREADING = List.of(
-            "deliveryRatio",
-            "tLastSeconds",
-            "reliability",
-            "lastDeliverySeconds",
-            "userEventMedianSeconds",
-            "writeSpreadMedianSeconds",
-            "lastDetectionMeanSeconds");
 
     private RunSentences() {}
 
@@ -97,7 +90,7 @@ final class RunSentences {
     /** Describes the outages; empty if the result has no such metrics. */
     static Optional<String> outages(RunResult result) {
         Number outages = result.measures().get(Availability.OUTAGES);
-        if (outages == null) {
+        if (outages == null || result.operations().invoked() == 0) {
             return Optional.empty();
         }
         Optional<String> writes = result.caveats().stream()
@@ -133,9 +126,12 @@ final class RunSentences {
 
     /** Lists how far and how fast gossip spreads, because its latency shows only the response of the first replica. */
     static Optional<String> spread(RunResult result) {
-        return Optional.of(result.measures().entrySet().stream()
-                        .filter(metric -> OF_SPREADING.contains(metric.getKey()))
-                        .map(metric -> metric.getKey() + " " + ReportNumbers.of(metric.getValue()))
+        MetricRegistry metrics = SpreadReport.metricsOf(result);
+        if (!metrics.spreadsItems()) {
+            return Optional.empty();
+        }
+        return Optional.of(SpreadReport.items(result, metrics).stream()
+                        .map(item -> item.label() + " " + item.value())
                         .collect(Collectors.joining(", ")))
                 .filter(text -> !text.isEmpty());
     }

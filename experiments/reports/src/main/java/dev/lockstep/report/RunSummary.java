@@ -39,7 +39,7 @@ public record RunSummary(@Nullable Scenario scenario, RunResult result, RunDetai
 
     @Override
     public Outcome content() {
-        MetricRegistry metrics = scenario == null ? MetricRegistry.common() : MetricRegistry.of(scenario);
+        MetricRegistry metrics = scenario == null ? SpreadReport.metricsOf(result) : MetricRegistry.of(scenario);
         Timeline timeline = new Timeline(result);
         Outcome outcome =
                 new Outcome(result.scenario(), () -> report(metrics, timeline)).fingerprint(result.fingerprint());
@@ -54,12 +54,15 @@ public record RunSummary(@Nullable Scenario scenario, RunResult result, RunDetai
     private Report report(MetricRegistry metrics, Timeline timeline) {
         Report report = new Report(Report.RESULT, RunReport.AVAILABILITY, "Latency");
         if (!result.held()) {
-            report.textOnly(facts(result))
+            report.textOnly(facts(result, true))
                     .gap()
                     .textOnly(
                             hasOperations(result)
                                     ? timeline.lines(result.faults())
                                     : timeline.faults(result.faults(), Timeline.MAX_FAULTS));
+        }
+        if (result.held() && metrics.onlyAcceptsItems() && hasOperations(result)) {
+            report.textOnly(new Facts(ofClients(result))).gap().textOnly(timeline.chart(result.faults()));
         }
         List<Fact> service = new ArrayList<>();
         add(service, "outages", RunSentences.outages(result));
@@ -98,13 +101,21 @@ public record RunSummary(@Nullable Scenario scenario, RunResult result, RunDetai
 
     private void addAnswer(Summary summary, MetricRegistry metrics, Timeline timeline) {
         summary.textOnly(RunLogReport.checks(checks(), CheckStatus.PASSED));
-        summary.textOnly(GAP).textOnly(facts(result)).textOnly(outcomes(result));
+        if (metrics.spreadsItems()) {
+            TextTable table = new TextTable().text("metric").figures("value");
+            SpreadReport.items(result, metrics).forEach(item -> table.row(item.label(), item.value()));
+            if (!table.isEmpty()) {
+                summary.textOnly(table.toTable());
+            }
+        }
+        boolean showsClients = !metrics.onlyAcceptsItems();
+        summary.textOnly(GAP).textOnly(facts(result, showsClients)).textOnly(outcomes(result));
         if (scenario != null) {
             addSelected(summary, metrics, MetricSelection.of(scenario).names());
         }
-        if (hasOperations(result)) {
+        if (hasOperations(result) && showsClients) {
             summary.textOnly(GAP).textOnly(new Preformatted("", String.join("\n", timeline.chart(result.faults()))));
-        } else {
+        } else if (!metrics.spreadsItems()) {
             TextTable table = new TextTable().text("metric").figures("value");
             MetricLabels labels = new MetricLabels(metrics);
             for (String name : RunHeadlines.names(metrics, result.measures().keySet())) {
@@ -117,7 +128,8 @@ public record RunSummary(@Nullable Scenario scenario, RunResult result, RunDetai
         }
         summary.excerpt(
                 Math.min(Timeline.MAX_FAULTS, FaultRows.of(result.faults()).size()),
-                rows -> timeline.faults(result.faults(), rows));
+                rows -> (showsClients ? timeline : new Timeline(ThroughputBars.of(result), List.of(), List.of()))
+                        .faults(result.faults(), rows));
     }
 
     private void addSelected(Summary summary, MetricRegistry metrics, List<String> names) {
@@ -143,8 +155,8 @@ public record RunSummary(@Nullable Scenario scenario, RunResult result, RunDetai
         return Facts.unlabelled(hasOperations(result) ? List.of(RunSentences.counts(result.operations())) : List.of());
     }
 
-    private static Facts facts(RunResult result) {
-        List<Fact> facts = ofClients(result);
+    private static Facts facts(RunResult result, boolean showsClients) {
+        List<Fact> facts = showsClients ? ofClients(result) : new ArrayList<>();
         if (!result.administration().isEmpty()) {
             facts.add(new Fact("actions", RunReport.actionCounts(result.administration())));
             result.administration().stream()
@@ -168,7 +180,7 @@ public record RunSummary(@Nullable Scenario scenario, RunResult result, RunDetai
             facts.add(new Fact("latency", measured.latencyText()));
             facts.add(new Fact("throughput", EstimateText.of(measured.requests().operationsPerSecond()) + " op/s"));
             facts.add(new Fact("availability", RunSentences.availability(result).orElse("not measured")));
-            add(facts, "spreading", RunSentences.spread(result));
+
             add(facts, "leases", RunSentences.leases(result));
         } else if (!RunReport.isApplication(result)) {
             facts.add(new Fact("", "no client operations, so latency, throughput and availability were not measured"));

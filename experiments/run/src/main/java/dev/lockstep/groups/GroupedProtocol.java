@@ -21,6 +21,7 @@ import dev.lockstep.protocol.PermanentFault;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.protocol.QuorumRule;
 import dev.lockstep.protocol.Roles;
+import dev.lockstep.protocol.SpreadMeasure;
 import dev.lockstep.protocol.Synchrony;
 import dev.lockstep.protocol.Tunable;
 import java.time.Duration;
@@ -367,5 +368,13 @@ public final class GroupedProtocol<O extends Record> implements Protocol<O> {
     @Override
     public Narrator narrator() {
         return protocol.narrator();
+    }
+
+    /** Returns the parts of a measure that measure spreading items. */
+    public static List<SpreadMeasure> spreadsOf(Measure measure) {
+        return partsOf(measure).stream()
+                .filter(SpreadMeasure.class::isInstance)
+                .map(SpreadMeasure.class::cast)
+                .toList();
     }
 }

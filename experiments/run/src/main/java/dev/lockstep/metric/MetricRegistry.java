@@ -6,10 +6,12 @@ import dev.lockstep.data.Suggestions;
 import dev.lockstep.measure.NodeFailureMeasure;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.ExternalSystem;
+import dev.lockstep.protocol.HealTimer;
 import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.protocol.Milestones;
 import dev.lockstep.protocol.Protocol;
+import dev.lockstep.protocol.SpreadMetrics;
 import dev.lockstep.scenario.Deployment;
 import dev.lockstep.scenario.MetricSelection;
 import dev.lockstep.scenario.ProcessMetric;
@@ -304,6 +306,41 @@ public final class MetricRegistry {
     @Internal
     public List<String> headlines() {
         return all().stream().filter(Metric::isHeadline).map(Metric::name).toList();
+    }
+
+    /** Returns whether the protocol spreads items in the background, which the latency of its clients does not show. */
+    @Internal
+    public boolean spreadsItems() {
+        return byName.containsKey(SpreadMetrics.DELIVERY_P50.name())
+                || byName.containsKey(SpreadMetrics.TRAFFIC.name());
+    }
+
+    /** Returns whether a request only hands an item to one node, which then spreads it. */
+    @Internal
+    public boolean onlyAcceptsItems() {
+        return spreadsItems() && !byName.containsKey(SpreadMetrics.LOST_WRITES.name());
+    }
+
+    /** Returns the metrics that tables lead with: the {@link #headlines}, unless the protocol {@link #spreadsItems}. */
+    @Internal
+    public List<String> leading() {
+        if (!spreadsItems()) {
+            return headlines();
+        }
+        Stream<Metric> ofStore = onlyAcceptsItems()
+                ? Stream.of()
+                : Stream.concat(
+                        Stream.of(Metrics.STALE_READS, HealTimer.METRIC),
+                        COMMON.all().stream().filter(Metric::isHeadline));
+        return Stream.concat(specific().stream().filter(Metric::isHeadline), ofStore)
+                .map(Metric::name)
+                .toList();
+    }
+
+    /** Returns whether a metric describes the final state, which under a continuing load includes the work in flight. */
+    @Internal
+    public static boolean isOfFinalState(String name) {
+        return name.endsWith("AtEnd");
     }
 
     /** Returns the {@linkplain Metric#asReach reach metrics}. */

@@ -2,12 +2,23 @@ package dev.lockstep.gossip.antientropy;
 
 import dev.lockstep.protocol.HealTimer;
 import dev.lockstep.protocol.Metric;
+import dev.lockstep.protocol.SpreadMetrics;
 import java.util.List;
 
 /** The metrics that anti-entropy reports. */
 final class AntiEntropyMetrics {
 
     static final List<Metric> ALL = List.of(
+            SpreadMetrics.DELIVERY_P50.asHeadline(),
+            SpreadMetrics.DELIVERY_P99.asHeadline(),
+            SpreadMetrics.REACHED,
+            SpreadMetrics.TRAFFIC.asHeadline(),
+            SpreadMetrics.LOST_WRITES,
+            Metric.count(
+                            "resurrectedKeys",
+                            "Deleted keys whose older value returned to a replica that had stored the deletion.")
+                    .lowerIsBetter()
+                    .asReach(),
             Metric.count(
                             "differentMapsAtEnd",
                             "Distinct states among the live replicas at the end: 1 if they converged.")
@@ -22,13 +33,11 @@ final class AntiEntropyMetrics {
                             "writeSpreadMedianSeconds",
                             "Median time until all live replicas have a write or a newer version.")
                     .lowerIsBetter()
-                    .asHeadline()
                     .absentWhen("nothing was written"),
             Metric.seconds(
                             "writeSpreadP99Seconds",
                             "99th percentile of the time until all live replicas have a write or a newer version.")
                     .lowerIsBetter()
-                    .asHeadline()
                     .absentWhen("nothing was written")
                     .acrossGroups(Metric.Aggregation.MAX),
             Metric.seconds(

@@ -1,6 +1,7 @@
 package dev.lockstep.gossip.broadcast;
 
 import dev.lockstep.protocol.Metric;
+import dev.lockstep.protocol.SpreadMetrics;
 import java.util.List;
 
 /** The metrics that the broadcast protocol reports. */
@@ -16,25 +17,30 @@ final class BroadcastMetrics {
                     .asHeadline()
                     .absentWhen("nothing was broadcast")
                     .revised(1),
+            SpreadMetrics.DELIVERY_P50.asHeadline(),
+            SpreadMetrics.DELIVERY_P99.asHeadline(),
+            SpreadMetrics.REACHED,
+            SpreadMetrics.TRAFFIC,
             Metric.fraction("deliveredToAll", "Fraction of the messages that all live nodes delivered.")
                     .higherIsBetter()
                     .absentWhen("nothing was broadcast")
                     .revised(1),
             Metric.number("relativeMessageRedundancy", "Redundant copies per necessary copy.")
                     .lowerIsBetter()
+                    .asHeadline()
                     .absentWhen("no message reached another node")
                     .revised(1),
             Metric.number(
                             "lastDeliveryHops",
                             "Hops to the last delivery of a message, averaged over those that spread.")
                     .lowerIsBetter()
+                    .asHeadline()
                     .absentWhen("no message reached another node")
                     .revised(2),
             Metric.seconds(
                             "lastDeliverySeconds",
                             "Time to the last delivery of a message, averaged over those that spread.")
                     .lowerIsBetter()
-                    .asHeadline()
                     .absentWhen("no message reached another node")
                     .revised(2),
             Metric.count("grafts", "Graft requests that repaired the broadcast tree.")

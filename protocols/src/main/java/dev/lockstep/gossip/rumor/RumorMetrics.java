@@ -1,6 +1,7 @@
 package dev.lockstep.gossip.rumor;
 
 import dev.lockstep.protocol.Metric;
+import dev.lockstep.protocol.SpreadMetrics;
 import java.util.List;
 
 /** The metrics that rumor mongering reports. */
@@ -14,9 +15,13 @@ final class RumorMetrics {
                     .asHeadline()
                     .absentWhen("there was no rumor")
                     .revised(1),
+            SpreadMetrics.DELIVERY_P50.asHeadline(),
+            SpreadMetrics.DELIVERY_P99,
+            SpreadMetrics.REACHED,
+            SpreadMetrics.TRAFFIC,
             Metric.fraction("residue", "Fraction of the nodes that a rumor did not reach, averaged over the rumors.")
                     .lowerIsBetter()
-                    .absentWhen("there was no rumor")
+                    .absentWhen("there was no rumor, or deliveryRatio is a lower bound")
                     .revised(1),
             Metric.fraction("reachedAll", "Fraction of the rumors that reached every node.")
                     .higherIsBetter()
@@ -24,6 +29,7 @@ final class RumorMetrics {
                     .revised(1),
             Metric.number("trafficPerNode", "Copies sent per rumor and node.")
                     .lowerIsBetter()
+                    .asHeadline()
                     .absentWhen("there was no rumor")
                     .revised(1),
             Metric.fraction("redundancy", "Fraction of the copies sent that informed no new node.")

@@ -1,6 +1,7 @@
 package dev.lockstep.gossip.swim;
 
 import dev.lockstep.protocol.Metric;
+import dev.lockstep.protocol.SpreadMetrics;
 import java.util.List;
 
 /** The metrics that SWIM reports. */
@@ -13,12 +14,16 @@ final class SwimMetrics {
             Metric.count("crashesUndetected", "Crashes that no member detected.")
                     .lowerIsBetter()
                     .asReach()
-                    .asHeadline()
                     .revised(1),
             Metric.count("crashesPartlyDetected", "Crashes that some live members detected, but not all.")
                     .lowerIsBetter()
                     .asReach()
                     .revised(1),
+            Metric.count(
+                            "crashesInFlight",
+                            "Crashes that were too recent at the end for all members to have detected them.")
+                    .lowerIsBetter()
+                    .asReach(),
             Metric.seconds(
                             "firstProbeFailedMeanSeconds",
                             "Mean time from a crash to the first failed probe of that member.")
@@ -59,6 +64,12 @@ final class SwimMetrics {
                                     + " stalled or Byzantine is not healthy; a partitioned one is.")
                     .lowerIsBetter()
                     .asHeadline(),
+            Metric.count(
+                            "falsePositivesFromCrashes",
+                            "False positives that are late news of a real crash, after the member has restarted.")
+                    .lowerIsBetter()
+                    .asHeadline()
+                    .absentWhen("no crashed member restarted"),
             Metric.count("falsePositivesAtHealthy", "False positives at members that are healthy themselves.")
                     .lowerIsBetter(),
             Metric.count(
@@ -74,8 +85,13 @@ final class SwimMetrics {
                     .lowerIsBetter(),
             Metric.seconds("lastWrongViewSeconds", "Last time at which a membership view was wrong.")
                     .lowerIsBetter()
+                    .asHeadline()
                     .absentWhen("one is still wrong at the end")
                     .acrossGroups(Metric.Aggregation.MAX_OF_ALL),
+            SpreadMetrics.DELIVERY_P50.asHeadline(),
+            SpreadMetrics.DELIVERY_P99.asHeadline(),
+            SpreadMetrics.REACHED,
+            SpreadMetrics.TRAFFIC.asHeadline(),
             Metric.count("userEvents", "User events that a member accepted from a client.")
                     .neutral()
                     .absentWhen("user events are disabled"),

@@ -1,5 +1,6 @@
 package dev.lockstep.gossip.swim;
 
+import dev.lockstep.gossip.SeenItems;
 import dev.lockstep.gossip.swim.UserEvent.Delivered;
 import dev.lockstep.gossip.swim.UserEvent.Source;
 import dev.lockstep.host.NodeLifecycle;
@@ -9,7 +10,6 @@ import java.util.Collection;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.ObjLongConsumer;
 
 /**
@@ -21,11 +21,7 @@ final class UserEventTracker {
     private final BitSet members = new BitSet();
     private final Map<Long, Spread> pending = new LinkedHashMap<>();
 
-    /**
-     * A sparse bit set of the items seen, 64 per word. A restarted member redelivers old events, which must not be
-     * tracked again.
-     */
-    private final Map<Long, Long> seen = new TreeMap<>();
+    private final SeenItems seen = new SeenItems();
 
     private final ObjLongConsumer<Spread> finished;
     private long accepted;
@@ -92,7 +88,7 @@ final class UserEventTracker {
 
     private void deliver(long timeNanos, int node, Delivered delivered) {
         long item = delivered.item();
-        if (markSeen(item)) {
+        if (seen.add(item)) {
             pending.put(item, new Spread(item, Math.toIntExact(accepted++), timeNanos, members));
         }
         Spread spread = pending.get(item);
@@ -107,15 +103,6 @@ final class UserEventTracker {
             pending.remove(item);
             finished.accept(spread, timeNanos);
         }
-    }
-
-    /** Marks the item as seen and returns whether it was new. */
-    private boolean markSeen(long item) {
-        long index = Math.floorDiv(item, Long.SIZE);
-        long bit = 1L << Math.floorMod(item, Long.SIZE);
-        long word = seen.getOrDefault(index, 0L);
-        seen.put(index, word | bit);
-        return (word & bit) == 0;
     }
 
     private void remove(long timeNanos, int node) {

@@ -2,14 +2,17 @@ package dev.lockstep.scenario.results;
 
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.fault.LinkFault.Degrade;
+import dev.lockstep.groups.GroupedProtocol;
 import dev.lockstep.network.BurstLoss;
 import dev.lockstep.network.LinkTransport;
 import dev.lockstep.network.NetworkConfig;
 import dev.lockstep.node.Internal;
+import dev.lockstep.protocol.SpreadMeasure;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.syntax.FaultTransports;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -43,6 +46,21 @@ public final class LossText {
                         .flatMap(scenario -> degradations(scenario)
                                 .filter(fault -> fault.loss() + fault.corrupt() > 0)
                                 .map(fault -> transport(scenario, fault.transport()))));
+    }
+
+    /** Returns a note if links retransmit the lost messages of a protocol that is designed for datagrams. */
+    public static Optional<String> note(Scenario scenario) {
+        boolean isHidden = FaultTransports.of(scenario).only() == LinkTransport.STREAM
+                && scenario.network().retransmission().attempts() != 0
+                && !(ofNetworks(List.of(scenario)).isEmpty()
+                        && ofFaults(List.of(scenario)).isEmpty())
+                && scenario.deployment().measures().stream()
+                        .flatMap(measure -> GroupedProtocol.spreadsOf(measure).stream())
+                        .anyMatch(SpreadMeasure::assumesDatagrams);
+        return isHidden
+                ? Optional.of(
+                        "the links retransmit, so loss only delays messages; for gossip over UDP, set network.ordering=DATAGRAM")
+                : Optional.empty();
     }
 
     private static Stream<Degrade> degradations(Scenario scenario) {

@@ -1,0 +1,50 @@
+package dev.lockstep.gossip;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.host.DiskFate;
+import dev.lockstep.host.NodeLifecycle;
+import dev.lockstep.protocol.LowerBound;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+class ItemDeliveryTimesTest {
+    private static final long SECOND = 1_000_000_000;
+
+    private final ItemDeliveryTimes times = new ItemDeliveryTimes(5);
+
+    private record Delivered(long item) implements Delivery {}
+
+    @Test
+    void aMissedNodeCountsUntilItCrashes() {
+        for (int node = 0; node < 4; node++) {
+            times.observe(node * SECOND, node, new Delivered(7));
+        }
+        assertThat(report(4))
+                .containsEntry("deliveryP50Seconds", 2.0)
+                .containsEntry("deliveryP99Seconds", LowerBound.when(true, 4))
+                .containsEntry("reachedShare", 0.75);
+        times.observe(5 * SECOND, 4, new NodeLifecycle.Crashed(DiskFate.WIPE));
+        times.observe(6 * SECOND, 4, new Delivered(7));
+        assertThat(report(9))
+                .containsEntry("deliveryP99Seconds", LowerBound.when(true, 5))
+                .containsEntry("reachedShare", 1.0);
+    }
+
+    @Test
+    void sampledItemsWeighAsMuchAsEarlierOnes() {
+        for (int item = 0; item < 100_000; item++) {
+            for (int node = 0; node < (item < 25_000 ? 5 : 1); node++) {
+                times.observe(item, node, new Delivered(item));
+            }
+        }
+        assertThat(times.reachedShare()).isBetween(0.24, 0.26);
+    }
+
+    private Map<String, Number> report(int seconds) {
+        Map<String, Number> values = new TreeMap<>();
+        times.report(seconds * SECOND, values::put);
+        return values;
+    }
+}
