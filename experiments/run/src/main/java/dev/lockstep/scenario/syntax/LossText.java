@@ -1,4 +1,4 @@
-package dev.lockstep.scenario.results;
+package dev.lockstep.scenario.syntax;
 
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.fault.LinkFault.Degrade;
@@ -9,7 +9,6 @@ import dev.lockstep.network.NetworkConfig;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.SpreadMeasure;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.scenario.syntax.FaultTransports;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
