@@ -44,7 +44,7 @@ class SpreadReportTest {
                                                 + ", options: {certificates: {lifetime: 5s}}, faults: [isolate: {node: 2, at: 15s, lasts: 20s}]")))
                 .contains("resurrected keys");
         assertThat(summary(run(STORE + ", faults: [crash: {nodes: 100%, at: 20s, restartAfter: 1s, disk: WIPE}]")))
-                .contains("lost writes");
+                .contains("lost writes"); assertThat(summary(run(STORE + ", faults: [stop: {nodes: 100%, at: 20s, restartAfter: 1s}]"))).doesNotContain("lost writes", "resurrected");
     }
 
     @Test
