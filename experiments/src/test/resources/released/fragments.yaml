@@ -116,6 +116,7 @@ parts:
     - {costs: {receiveMessage: 200us}}
     - {shuffleTies: true}
     - {pauses: {every: 2s, lasts: 100ms}}
+    - {churn: {nodes: 50%, every: 2s, lasts: 200ms, until: 4s}}
     - {process: {cores: 2, wakesLate: 10us, replicaWakeUp: 1us, clients: {wakeUp: 1us, callback: 1us}, observers: {wakeUp: 1us, callback: 1us}}}
     - {overrides: [{nodes: [0], disk: {fsync: 10ms}}]}
     - {randomFaults: {from: 1s, healAt: 4s}}

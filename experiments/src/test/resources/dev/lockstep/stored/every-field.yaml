@@ -136,6 +136,9 @@ random:
   window: {from: 2s, until: 4s}
   eventLimit: 10000000
   runtimeRevision: 4
+churn:
+  protocol: raft
+  churn: {nodes: 50%, every: 2s, lasts: 200ms, disk: LOSE_UNSYNCED, from: 1s, until: 4s}
 files:
   protocol: raft
   options: {witnesses: [3], sessions: {timeout: 1h}}

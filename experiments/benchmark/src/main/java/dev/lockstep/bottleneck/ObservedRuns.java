@@ -69,7 +69,7 @@ record ObservedRuns(Scenario scenario, List<RunResult> runs) {
 
     /** Returns whether an injected fault took effect in any run. */
     boolean hasFaults() {
-        boolean arePlanned = !scenario.faults().faults().isEmpty() || scenario.randomFaults() != null;
+        boolean arePlanned = scenario.hasFaults();
         return arePlanned && runs.stream().flatMap(run -> run.faults().stream()).anyMatch(FaultWindow::hadEffect);
     }
 

@@ -41,6 +41,7 @@ class ScorecardFieldsTest {
             "randomAdministration={}",
             "faults=[{crash: {node: 0, at: 1s}}]",
             "randomFaults={}",
+            "churn={every: 5s, lasts: 1s}",
             "checks={recovery: 5s}",
             "logicalProcesses=2",
             "overrides=[{nodes: [2], disk: {fsync: 10ms}}]",

@@ -47,6 +47,7 @@ record SimulatedFile(Scenario scenario, List<String> fixedFields, boolean setsDu
                 scenario.toBuilder()
                         .faults(FaultPlan.NONE)
                         .randomFaults(null)
+                        .churn(null)
                         .window(null)
                         .administration(List.of())
                         .randomAdministration(null)

@@ -52,7 +52,11 @@ public record RunPlan(FaultPlan faults, List<ScheduledAction> administration) {
         }
         Pauses pauses = scenario.pauses();
         if (pauses != null) {
-            all.addAll(pauses.generate(scenario.cluster(), scenario.duration(), seed));
+            all.addAll(pauses.generate(scenario, seed));
+        }
+        Churn churn = scenario.churn();
+        if (churn != null) {
+            all.addAll(churn.generate(scenario, seed));
         }
         return new FaultPlan(all);
     }

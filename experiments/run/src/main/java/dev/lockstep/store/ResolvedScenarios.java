@@ -27,6 +27,7 @@ final class ResolvedScenarios {
                     .faults(FaultTypeNames.tolerating(written.protocol(), faults))
                     .randomFaults(null)
                     .pauses(null)
+                    .churn(null)
                     .build();
         } catch (IllegalArgumentException e) {
             throw new InvalidInputException(String.valueOf(e.getMessage()), e);

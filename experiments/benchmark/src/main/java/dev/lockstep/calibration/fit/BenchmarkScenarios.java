@@ -60,6 +60,7 @@ public final class BenchmarkScenarios {
         base = scenario.toBuilder()
                 .faults(new FaultPlan(List.of()))
                 .randomFaults(null)
+                .churn(null)
                 .administration(List.of())
                 .randomAdministration(null)
                 .controllers(null)

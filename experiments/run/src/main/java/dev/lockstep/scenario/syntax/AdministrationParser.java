@@ -1,6 +1,8 @@
 package dev.lockstep.scenario.syntax;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.data.IdRange;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.protocol.AdministrativeAction;
@@ -19,6 +21,9 @@ public final class AdministrationParser {
     private static final String ACTION = "action";
     private static final String GROUP = "group";
 
+    /** The field of an action in which a range stands for one action per id. */
+    static final String NODE = "node";
+
     private AdministrationParser() {}
 
     /**
@@ -35,13 +40,13 @@ public final class AdministrationParser {
                     FIELD + "=" + list + " must be a list of objects such as {at: 10s, action: ...}");
         }
         List<ScheduledAction> actions = new ArrayList<>();
-        for (JsonNode item : list) {
-            actions.add(read(item, FIELD + "[" + actions.size() + "]", protocol));
+        for (int i = 0; i < list.size(); i++) {
+            actions.addAll(read(list.get(i), FIELD + "[" + i + "]", protocol));
         }
         return actions;
     }
 
-    private static ScheduledAction read(JsonNode item, String path, Protocol<?> protocol) {
+    private static List<ScheduledAction> read(JsonNode item, String path, Protocol<?> protocol) {
         Class<? extends AdministrativeAction> family = protocol.actions();
         if (family == null) {
             throw new InvalidInputException(
@@ -57,12 +62,43 @@ public final class AdministrationParser {
             }
         }
         Duration at = bind(item.get(AT), path + "." + AT, Duration.class);
-        AdministrativeAction action = bind(item.get(ACTION), path + "." + ACTION, family);
+        List<AdministrativeAction> actions = actions(item.get(ACTION), path + "." + ACTION, family);
         int group = item.hasNonNull(GROUP) ? bind(item.get(GROUP), path + "." + GROUP, Integer.class) : 0;
         try {
-            return new ScheduledAction(at, action, group);
+            return actions.stream()
+                    .map(action -> new ScheduledAction(at, action, group))
+                    .toList();
         } catch (IllegalArgumentException e) {
             throw new InvalidInputException(path + "." + e.getMessage(), e);
+        }
+    }
+
+    private static List<AdministrativeAction> actions(
+            JsonNode written, String path, Class<? extends AdministrativeAction> family) {
+        try {
+            // first as written, because a protocol's own field may accept a string such as 1-2
+            return List.of(bind(written, path, family));
+        } catch (InvalidInputException e) {
+            JsonNode single = written.deepCopy();
+            if (!(single.findParent(NODE) instanceof ObjectNode fields)
+                    || !IdRange.matches(fields.path(NODE).asText())) {
+                throw e;
+            }
+            IdRange range = range(path, fields.path(NODE).asText());
+            List<AdministrativeAction> actions = new ArrayList<>();
+            for (int id = range.first(); id <= range.last(); id++) {
+                fields.put(NODE, id);
+                actions.add(bind(single, path, family));
+            }
+            return actions;
+        }
+    }
+
+    private static IdRange range(String path, String text) {
+        try {
+            return IdRange.parse(NODE, text);
+        } catch (IllegalArgumentException e) {
+            throw new InvalidInputException(path + ": " + e.getMessage(), e);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.lockstep.scenario.syntax;
 
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.lockstep.byzantine.Behaviours;
 import dev.lockstep.data.HeapLimit;
 import dev.lockstep.data.RecordCopy;
@@ -7,6 +8,7 @@ import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.fault.FaultType;
 import dev.lockstep.fault.LinkFault;
+import dev.lockstep.fault.MachineTargets;
 import dev.lockstep.fault.NodeFault;
 import dev.lockstep.fault.NodeSet;
 import dev.lockstep.fault.NodeTarget;
@@ -64,6 +66,37 @@ public final class SetExpansion {
         return setsIn(plan).isEmpty()
                 ? plan.faults().stream().map(List::of).toList()
                 : new SetExpansion(scenario, seed).expandAll("faults", plan.faults(), Duration.ZERO);
+    }
+
+    /**
+     * Returns the node ids or machine ids that the {@code nodes} of a scenario's field select for a whole run. A share of 0%
+     * selects none, which gives a sweep its baseline.
+     *
+     * @throws IllegalArgumentException if the target is a role or does not fit the cluster
+     */
+    public static List<NodeTarget> select(Scenario scenario, String field, NodeTarget nodes, long seed) {
+        FaultTargets targets = new FaultTargets(scenario, false);
+        try {
+            NodeSet set = targets.setOf(nodes);
+            if (set != null
+                    && set.form() == NodeSet.Form.SHARE
+                    && set.share(FaultSyntax.NODES).signum() == 0) {
+                return List.of();
+            }
+            List<NodeTarget> written =
+                    targets.readDistinct(FaultSyntax.NODES, TextNode.valueOf(nodes.toString()), false);
+            long key = new KeyedDraw(seed, "faults.sets", field, 0).bits("order");
+            List<NodeTarget> selected = flat(new SetSelection(targets, scenario.cluster(), key, false)
+                    .select(List.of(written))
+                    .get(0));
+            if (selected.stream().anyMatch(MachineTargets::isUnresolved)) {
+                throw new IllegalArgumentException(
+                        "nodes=" + nodes + " must not be a role; use a share, count, range, region or kind of node");
+            }
+            return selected;
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(field + "." + e.getMessage(), e);
+        }
     }
 
     /** Like {@link FaultPlan#validate}, for a plan that may have sets. */

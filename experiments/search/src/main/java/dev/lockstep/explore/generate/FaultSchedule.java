@@ -123,6 +123,7 @@ record FaultSchedule(
     ScenarioBuilder addTo(ScenarioBuilder scenario) {
         return scenario.faults(faults)
                 .randomFaults(randomFaults)
+                .churn(null)
                 .administration(actions)
                 .randomAdministration(randomActions);
     }

@@ -215,8 +215,11 @@ final class PlanMutator {
                         ? fault.at().equals(phase.end())
                         : fault.at().compareTo(phase.end()) < 0)
                 .toList();
-        Scenario healing =
-                scenario.toBuilder().faults(new FaultPlan(inPhase)).pauses(null).unvalidated();
+        Scenario healing = scenario.toBuilder()
+                .faults(new FaultPlan(inPhase))
+                .pauses(null)
+                .churn(null)
+                .unvalidated();
         return HealingTimes.of(healing, 0).healed().orElse(phase.end());
     }
 

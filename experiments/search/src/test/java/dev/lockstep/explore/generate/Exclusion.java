@@ -63,6 +63,7 @@ record Exclusion(List<String> protocols, List<String> items, String reason) {
             of(ANY, "changes only the order of simultaneous events, as shuffleTies does", "logicalProcesses"),
             of(ANY, "kept as the scenario sets them; explore a scenario with controllers to cover them", "controllers"),
             of(ANY, "never ends, so liveness would be undecided; pause faults are generated", "pauses"),
+            of(ANY, "expands to crashes, which are generated", "churn"),
             of(
                     ANY,
                     "no protocol declares which options may differ between replicas; short runs change live options on all",
