@@ -10,6 +10,7 @@ import dev.lockstep.page.Preformatted;
 import dev.lockstep.runlog.RunLog;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
+import dev.lockstep.scenario.FaultWindow;
 import dev.lockstep.scenario.MetricSelection;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
@@ -126,10 +127,24 @@ public record RunSummary(@Nullable Scenario scenario, RunResult result, RunDetai
                 summary.textOnly(table.toTable());
             }
         }
+        if (scenario != null && hasOnlyChurn(scenario)) {
+            int crashes = FaultWindow.effective(result.faults()).size();
+            summary.textOnly(new Facts(List.of(
+                    new Fact("churn", ReportNumbers.integer(crashes) + (crashes == 1 ? " crash" : " crashes")))));
+            return;
+        }
         summary.excerpt(
                 Math.min(Timeline.MAX_FAULTS, FaultRows.of(result.faults()).size()),
                 rows -> (showsClients ? timeline : new Timeline(ThroughputBars.of(result), List.of(), List.of()))
                         .faults(result.faults(), rows));
+    }
+
+    private static boolean hasOnlyChurn(Scenario scenario) {
+        return scenario.churn() != null
+                && scenario.faults().size() == 0
+                && scenario.randomFaults() == null
+                && scenario.pauses() == null
+                && !scenario.toleratesExits();
     }
 
     private void addSelected(Summary summary, MetricRegistry metrics, List<String> names) {

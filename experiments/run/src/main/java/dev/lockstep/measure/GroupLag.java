@@ -116,11 +116,13 @@ final class GroupLag implements Measure {
 
     private void stopIfConverged(long timeNanos) {
         if (healTimer.isRunning()) {
-            long lowest = IntStream.range(0, size)
-                    .filter(node -> isTracked(node) && !down.get(node))
-                    .mapToLong(node -> replicas.length == 0 ? 0 : replicas[node].position)
-                    .min()
-                    .orElse(0);
+            long lowest = replicas.length == 0
+                    ? 0
+                    : IntStream.range(0, size)
+                            .filter(node -> isTracked(node) && !down.get(node))
+                            .mapToLong(node -> replicas[node].position)
+                            .min()
+                            .orElse(0);
             if (lowest >= headAtHeal) {
                 healTimer.stop(timeNanos);
             }

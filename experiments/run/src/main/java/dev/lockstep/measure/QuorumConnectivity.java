@@ -33,6 +33,7 @@ public final class QuorumConnectivity {
     /** The sum of the distinct active losses, so that a query does not depend on their number. */
     private final LinkCount reversedCuts;
 
+    private int cuts;
     private final Multiset<Integer> downCounts = LinkedHashMultiset.create();
     private final BitSet down = new BitSet();
 
@@ -148,6 +149,9 @@ public final class QuorumConnectivity {
 
     private BitSet linkedTo(int node, BitSet peers) {
         BitSet linked = (BitSet) peers.clone();
+        if (cuts == 0) {
+            return linked;
+        }
         reversedCuts.removeReceivers(node, linked);
         for (int peer = linked.nextSetBit(0); peer >= 0; peer = linked.nextSetBit(peer + 1)) {
             if (peer != node && reversedCuts.contains(peer, node)) {
@@ -221,11 +225,13 @@ public final class QuorumConnectivity {
     private record Cut(LinkSet links) implements Loss {
         @Override
         public void begin(QuorumConnectivity sum) {
+            sum.cuts++;
             sum.reversedCuts.add(links.reversed());
         }
 
         @Override
         public void end(QuorumConnectivity sum) {
+            sum.cuts--;
             sum.reversedCuts.remove(links.reversed());
         }
     }

@@ -22,7 +22,7 @@ class ProcessFieldsTest {
     /** The fields that mean the same as in a simulation. Faults are accepted or rejected by kind. */
     private static final String APPLIED = """
             name description protocol options nodes clients duration deadline window ignoredSettings presetNotes unset
-            workload routing administration randomAdministration controllers faults randomFaults faultModel pauses flowControl
+            workload routing administration randomAdministration controllers faults randomFaults faultModel pauses churn flowControl
             network network.topology network.jitter network.bandwidth
             overrides overrides.nodes overrides.from overrides.options overrides.live
             checks checks.invariants checks.watchdog checks.recovery checks.linearizability checks.synchronousHop
