@@ -140,6 +140,7 @@ class ForwardingTest {
             new Exemption(
                     "StepAudit\\S+ could not be probed.*",
                     "needs a running server; every test of a Raft election passes through it"),
+            new Exemption("WhileConnected.(isPossible|obstacle) .*", "exists to answer from the overlay graph"),
             new Exemption("Contradiction.onStore .*", "alters messages only"),
             new Exemption("ObservedValuesModel.narrowedTo .*", "is already narrowed"),
             new Exemption("JfrGcMeter.(awaitAll|close) .*", "the beans are synchronous and hold no resource"));

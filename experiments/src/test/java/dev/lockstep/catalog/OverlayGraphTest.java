@@ -15,6 +15,7 @@ import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.ScenarioTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -75,7 +76,7 @@ class OverlayGraphTest {
         String stored = withFile(text).toYaml();
         Files.delete(directory.resolve("edges.txt"));
         assertThat(Runner.run(Scenario.fromYaml(stored), 1).fingerprint())
-                .isEqualTo(Runner.run(rumor("LINE"), 1).fingerprint());
+                .isEqualTo(Runner.run(Scenario.fromYaml(rumor("LINE")), 1).fingerprint());
     }
 
     @ParameterizedTest
@@ -141,10 +142,12 @@ class OverlayGraphTest {
     }
 
     private Scenario withFile(String text) throws IOException {
-        return rumor("{edgeList: '" + Files.writeString(directory.resolve("edges.txt"), text) + "'}");
+        Files.writeString(directory.resolve("edges.txt"), text);
+        return ScenarioTree.read(Files.writeString(directory.resolve("s.yaml"), rumor("{edgeList: edges.txt}")))
+                .bind();
     }
 
-    private static Scenario rumor(String graph) {
-        return Scenario.fromYaml("{protocol: rumor, nodes: 4, duration: 5s, options: {peers: {graph: " + graph + "}}}");
+    private static String rumor(String graph) {
+        return "{protocol: rumor, nodes: 4, duration: 5s, options: {peers: {graph: " + graph + "}}}";
     }
 }

@@ -165,7 +165,7 @@ pbft:
   faults: [byzantine: {node: 0, at: 2s, lasts: 1s, behaviour: equivocate, victims: [3]}]
   randomFaults: {from: 4s, healAt: 5s, lasts: 100ms, crashes: 0}
 rumor-graph: {protocol: rumor, options: {peers: {graph: {edgeList: "0 1\n1 2\n"}}}}
-broadcast-graph: {protocol: broadcast, options: {graph: {edgeList: "0 1\n1 2\n"}}}
+broadcast-graph: {protocol: broadcast, options: {graph: RING}}
 pbft-reads: {protocol: pbft, options: {optimizations: {readOnly: true}}, checks: {watchdog: null}}
 swim:
   protocol: swim

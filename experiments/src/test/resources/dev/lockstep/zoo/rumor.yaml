@@ -42,5 +42,5 @@ mutants:
     known: model of a cluster of one
     edits:
       - in: gossip/rumor/RumorNode
-        replace: if (options.fanOut() == 1 && cluster.replicas() > 1) {
-        by: if (options.fanOut() == 1) {
+        replace: options.fanOut() == 1 && cluster.replicas() > 1
+        by: options.fanOut() == 1

@@ -35,6 +35,12 @@ public final class RelativeFiles {
         new RelativeFiles(document, false).resolve("", "", tree);
     }
 
+    /** Resolves only the edge lists below a path, because other fields of a protocol's options may mean anything. */
+    public static void resolveGraphs(String path, JsonNode tree, Path document) {
+        new RelativeFiles(document, false).resolve(path + ".graph", "graph", tree.path("graph"));
+        tree.properties().forEach(field -> resolveGraphs(path + "." + field.getKey(), field.getValue(), document));
+    }
+
     /** Like {@link #resolve(JsonNode, Path)}, but replaces the name of each file with its contents. */
     public static void embed(JsonNode tree, Path document) {
         new RelativeFiles(document, true).resolve("", "", tree);
