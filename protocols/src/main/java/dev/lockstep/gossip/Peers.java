@@ -38,6 +38,7 @@ public record Peers(
      *
      * @throws IllegalArgumentException if a value is out of range
      */
+    @Internal
     public Peers {
         if (!(exponent > 0 && exponent <= LARGEST_EXPONENT)) {
             throw new IllegalArgumentException("peers.exponent=" + exponent + " must be above 0 and at most 10");

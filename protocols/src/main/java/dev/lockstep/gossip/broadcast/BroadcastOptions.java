@@ -6,6 +6,7 @@ import static dev.lockstep.protocol.OptionChecks.requirePositive;
 import dev.lockstep.gossip.Adjacency;
 import dev.lockstep.gossip.Generations;
 import dev.lockstep.gossip.OverlayGraph;
+import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.AtEdges;
 import dev.lockstep.protocol.AtEdges.Guarantees;
 import dev.lockstep.protocol.Cluster;
@@ -59,6 +60,7 @@ public record BroadcastOptions(
      *
      * @throws IllegalArgumentException if a value is out of range
      */
+    @Internal
     public BroadcastOptions {
         requireAtLeast("fanOut", fanOut, 1);
         requirePositive("keepAlive", keepAlive);
