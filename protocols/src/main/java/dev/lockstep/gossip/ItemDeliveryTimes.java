@@ -9,7 +9,7 @@ import java.util.List;
 
 /** Measures the delivery time of items whose first {@link Delivery} is at their origin. */
 @Internal
-public class ItemDeliveryTimes extends DeliveryTimes {
+public abstract class ItemDeliveryTimes extends DeliveryTimes {
     private static final int FILTER_MASK = (1 << 16) - 1;
 
     private final int replicas;
@@ -19,7 +19,7 @@ public class ItemDeliveryTimes extends DeliveryTimes {
     private final BitSet early = new BitSet();
 
     /** Creates a measure in which the nodes below {@code replicas} await items whenever they are up. */
-    public ItemDeliveryTimes(int replicas) {
+    protected ItemDeliveryTimes(int replicas) {
         super(replicas);
         this.replicas = replicas;
     }

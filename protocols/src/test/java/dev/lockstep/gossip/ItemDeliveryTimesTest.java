@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class ItemDeliveryTimesTest {
     private static final long SECOND = 1_000_000_000;
 
-    private final ItemDeliveryTimes times = new ItemDeliveryTimes(5);
+    private final ItemDeliveryTimes times = new ItemDeliveryTimes(5) {};
 
     private record Delivered(long item) implements Delivery {}
 

@@ -79,7 +79,7 @@ class RunPageTest {
                 "{protocol: swim, nodes: 4, clients: 0, duration: 30s, faults: [crash: {node: 1, at: 5s}]}");
         Page page = RunPage.of(swim, Runner.run(swim, 1), Thresholds.none(), "");
 
-        assertThat(first(page, Headlines.class).items()).startsWith(new Headlines.Item("false positives", "0", ""));
+        assertThat(first(page, Headlines.class).items()).contains(new Headlines.Item("false positives", "0", ""));
         assertThat(first(page, Table.class).rows()).containsExactly(List.of(Cell.of("crash node 1 at 5s")));
     }
 

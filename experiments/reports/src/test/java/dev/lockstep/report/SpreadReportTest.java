@@ -41,16 +41,18 @@ class SpreadReportTest {
                         summary(
                                 run(
                                         STORE
-                                                + ", options: {certificates: {lifetime: 5s}}, faults: [isolate: {node: 2, at: 15s, lasts: 20s}]")))
+                                                + ", options: {certificates: {lifetime: 5s}}, faults: [isolate: {node: 2, at: 10s, lasts: 15s}]")))
                 .contains("resurrected keys");
         assertThat(summary(run(STORE + ", faults: [crash: {nodes: 100%, at: 20s, restartAfter: 1s, disk: WIPE}]")))
-                .contains("lost writes"); assertThat(summary(run(STORE + ", faults: [stop: {nodes: 100%, at: 20s, restartAfter: 1s}]"))).doesNotContain("lost writes", "resurrected");
+                .contains("lost writes");
+        assertThat(summary(run(STORE + ", faults: [stop: {nodes: 100%, at: 20s, restartAfter: 1s}]")))
+                .doesNotContain("lost writes", "resurrected");
     }
 
     @Test
     void lateNewsOfACrashIsCountedSeparately() {
-        String swim =
-                "protocol: swim, nodes: 30, duration: 60s, options: {suspicion: false}, faults: [crash: {nodes: 20%, at: 5s, restartAfter: 3s}";
+        String swim = "protocol: swim, nodes: 30, duration: 60s, options: {suspicion: false,"
+                + " lifeguard: {dynamicSuspicion: false, buddies: false}}, faults: [crash: {nodes: 20%, at: 5s, restartAfter: 3s}";
         Map<String, Number> restart = run(swim + "]").measures();
         Map<String, Number> both =
                 run(swim + ", isolate: {node: 1, at: 45s, lasts: 9s}]").measures();
@@ -74,7 +76,7 @@ class SpreadReportTest {
 
     @Test
     void theTimelineOfARumorRisesToTheReachOfTheRun() {
-        Scenario scenario = scenario("protocol: rumor, nodes: 200, groups: 2, duration: 30s");
+        Scenario scenario = scenario("protocol: rumor, nodes: 200, groups: 2, clients: 0, duration: 30s");
         Query query = Query.of(scenario, 1).every(Duration.ofSeconds(1));
 
         assertThat(query.table(SpreadMetrics.REACHED).column(SpreadMetrics.REACHED))
