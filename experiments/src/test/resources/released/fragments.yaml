@@ -70,6 +70,7 @@ systems:
   - {protocol: gossip, oneOf: &sizes [{nodes: 16}, {nodes: 152, duration: 1200ms}]}
   - {protocol: rumor, oneOf: *sizes}
   - {protocol: anti-entropy, oneOf: *sizes}
+  - {protocol: gossip, oneOf: [{options: {persistence: MEMORY}}]}
   - {protocol: broadcast, oneOf: *sizes}
   - {protocol: broadcast, nodes: 16, oneOf: [{options: {graph: GRID}}]}
   - {protocol: rumor, nodes: 16, oneOf: [{options: {peers: {graph: SMALL_WORLD}}}]}

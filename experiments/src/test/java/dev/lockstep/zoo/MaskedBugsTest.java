@@ -39,6 +39,7 @@ class MaskedBugsTest {
                 "slow reboot | pbft/ProactiveNode | latest == null | latest != null | retransmits until it ends",
                 "transfer | pbft/PartitionFetcher | fetch.sentNanos <= overdueNanos | false | beyond its timeout",
                 "failover | pbft/ViewChanges | && newViews.hasQuorum() | && false | builds its view",
+                "pinned | gossip/antientropy/AntiEntropyNode | log.sync(context); | ; | syncs its log",
                 "pinned | gossip/antientropy/AntiEntropyClient | leave(context, expired.replica); } | } leave(context, expired.replica); | stays"
             })
     void aMaskedBugFailsAnAssertion(String scenario, String in, String replace, String by, String rule)

@@ -88,7 +88,6 @@ class ZooTest {
         "swarm, swim, passes-nothing-on, views-converge",
         "seeds, anti-entropy, recovers-no-deletions, keeps-synced-data",
         "seeds, anti-entropy, sync-without-the-disk, keeps-synced-data",
-        "seeds, anti-entropy, never-syncs, node-failed",
         "swarm, rumor, somebody-is-never-chosen, everybody-hears",
         "swarm, rumor, never-loses-interest, node-failed",
         "swarm, broadcast, announces-nothing, reaches-neighbours",
