@@ -28,7 +28,7 @@ class RunReportTest {
     void aSlowOperationListsOnlyTheFirstOfManyFaults() {
         RunResult result = Runner.run(
                 Scenario.fromYaml(
-                        "{protocol: gossip, nodes: 20, faults: [crash: {node: [10, 11, 12, 13, 14], at: 1ms}], duration: 2s}"),
+                        "{protocol: gossip, nodes: 20, faults: [crash: {node: [10, 11, 12, 13, 14], at: 1ms}], duration: 4s}"),
                 1);
 
         assertThat(RunReport.slowest(result, 1).toString()).contains("2 more").doesNotContain("node 14");
