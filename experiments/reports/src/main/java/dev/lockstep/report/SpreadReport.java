@@ -47,7 +47,15 @@ final class SpreadReport {
                 .filter(name -> !MetricRegistry.isOfFinalState(name))
                 .toList();
         List<String> ofClients = MetricRegistry.common().headlines();
-        return metrics.withReach(metrics.leading(), nonzero).stream()
+        List<String> names = new ArrayList<>(metrics.withReach(metrics.leading(), nonzero));
+        // a percentile that was not reached needs the share that was
+        if (values.get(SpreadMetrics.DELIVERY_P99.name()) instanceof LowerBound
+                && names.stream()
+                        .map(metrics::require)
+                        .noneMatch(metric -> metric.isReach() && metric.unit() == Metric.Unit.FRACTION)) {
+            names.add(SpreadMetrics.REACHED.name());
+        }
+        return names.stream()
                 .filter(name -> values.containsKey(name) && !ofClients.contains(name))
                 .map(name -> new Headlines.Item(
                         MetricLabel.of(metrics, name).title(),

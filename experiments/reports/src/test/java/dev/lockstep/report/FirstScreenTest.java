@@ -78,6 +78,15 @@ class FirstScreenTest {
                 .doesNotContain("no outage");
     }
 
+    @Test
+    void aStoreWhoseWritesMissSomeNodesShowsTheShareThatTheyReached() {
+        assertThat(
+                        summary(
+                                run(
+                                        "protocol: gossip, nodes: 4, duration: 20s, faults: [partition: {groups: [[0, 1], [2, 3]], at: 0s}]")))
+                .containsPattern("reached .* 0\\.3");
+    }
+
     private static RunResult run(String fields) {
         return Runner.run(Scenario.fromYaml("{workload: {openLoop: {rate: 20}}, " + fields + "}"), 1);
     }

@@ -14,11 +14,11 @@ final class SwimMetrics {
             Metric.count("crashesUndetected", "Crashes that no member detected.")
                     .lowerIsBetter()
                     .asReach()
-                    .revised(1),
+                    .revised(2),
             Metric.count("crashesPartlyDetected", "Crashes that some live members detected, but not all.")
                     .lowerIsBetter()
                     .asReach()
-                    .revised(1),
+                    .revised(2),
             Metric.count(
                             "crashesInFlight",
                             "Crashes that were too recent at the end for all members to have detected them.")
