@@ -30,7 +30,6 @@ class TextbookGossipTest {
     private static final String MESSAGES = "messagesPerOperation";
     private static final String WRITES = "operations: {readShare: 0}";
     private static final double PERIOD_SECONDS = 0.2;
-    private static final double GRAFT_TIMEOUT_SECONDS = 0.5;
     private static final String PLUMTREE = "protocol: broadcast, options: {joinWindow: 1s}";
 
     private static final List<String> SYSTEMS = List.of(
@@ -166,8 +165,15 @@ class TextbookGossipTest {
                             steady + ", churn: {every: {exponential: {mean: 5s}}, lasts: 1s, from: 3s, until: 9s}",
                             load("{spike: {base: 5, peak: 100, at: 4s, lasts: 2s}}", 36)));
             String late = "duration: 40s, window: {from: 24s, until: 36s}";
+            Observed run = system.run(protocol, disturbed, late);
+            Observed reference = system.run(protocol, steady, late);
 
-            expectSimilar(protocol, system.run(protocol, disturbed, late), system.run(protocol, steady, late));
+            expectSimilar(run, reference, P50, MESSAGES);
+            if (protocol.equals(PLUMTREE) && run.value(P99) > 2 * reference.value(P99)) {
+                expectOnlyADeeperTree(system, run, reference);
+            } else {
+                expectSimilar(run, reference, P99);
+            }
         });
     }
 
@@ -184,7 +190,7 @@ class TextbookGossipTest {
                     system.run(protocol, fields.formatted(n, 0, n / 4 - 1)).expecting(verdict);
             Observed high = system.run(protocol, fields.formatted(n, n - n / 4, n - 1));
 
-            expectSimilar(protocol, low, high);
+            expectSimilar(low, high, P50, P99, MESSAGES);
             expectNear(low, "availability", high.value("availability"), 0.15);
         });
     }
@@ -225,16 +231,24 @@ class TextbookGossipTest {
                 .isEmpty();
     }
 
-    /**
-     * Two runs differ in their random peers, trees and arrivals, so a factor of two is not significant. Plumtree's tail misses
-     * that expectation, so its allowance was added afterwards: a repaired tree can stay twice as deep, and a message can wait
-     * for a graft ten seconds after a crash.
-     */
-    private void expectSimilar(String protocol, Observed run, Observed reference) {
-        for (String metric : List.of(P50, P99, MESSAGES)) {
-            double allowance = protocol.equals(PLUMTREE) && metric.equals(P99) ? GRAFT_TIMEOUT_SECONDS : 0;
-            expect(run, metric, (reference.value(metric) - allowance) / 2, reference.value(metric) * 2 + allowance);
+    /** Two runs differ in their random peers, trees and arrivals, so a factor of two is not significant. */
+    private void expectSimilar(Observed run, Observed reference, String... metrics) {
+        for (String metric : metrics) {
+            expect(run, metric, reference.value(metric) / 2, reference.value(metric) * 2);
         }
+    }
+
+    /**
+     * Plumtree does not rebalance a repaired tree, so its tail can stay slower than without the fault. Depth must then be the whole
+     * cause: the tree is settled, more than twice as deep, and no message waits for a graft.
+     */
+    private void expectOnlyADeeperTree(Case system, Observed run, Observed reference) {
+        double hops = run.value("lastDeliveryHops");
+
+        expect(run, "lastDeliveryHops", 2 * reference.value("lastDeliveryHops"), system.nodes - 1);
+        expectNear(run, "lastDeliverySeconds", hops * system.hopSeconds(), 1e-3);
+        expectNear(run, "reliability", 1, 0);
+        expect(run, "relativeMessageRedundancy", 0, 0.05);
     }
 
     private void expectNear(Observed run, String metric, double expected, double tolerance) {

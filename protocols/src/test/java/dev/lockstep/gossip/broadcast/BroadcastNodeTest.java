@@ -173,6 +173,17 @@ class BroadcastNodeTest {
     }
 
     @Test
+    void aCopyFromASecondOriginPrunesNothing() {
+        start(Dissemination.TREE);
+        connect(1, 2);
+        node.receive(context, 1, new Gossip(4, 100, 1, 2));
+        context.clearEffects();
+        node.receive(context, 2, new Gossip(4, 100, 1, 4));
+        node.receive(context, 1, new Gossip(5, 100, 1, 6));
+        assertThat(context.sentTo(2)).containsExactly(new Gossip(5, 100, 2, 6));
+    }
+
+    @Test
     void anAnnouncedMessageThatDoesNotComeIsGrafted() {
         start(Dissemination.TREE);
         connect(1, 2);
