@@ -4,6 +4,7 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.KeyedDraw;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,6 +72,14 @@ public record Peers(
     @Internal
     public int candidates(int node, int replicas) {
         return graph == null ? replicas - 1 : Adjacency.of(graph, replicas).neighbours(node).length;
+    }
+
+    /** Rejects a replica's own graph, because the convergence checks and their bounds assume a single one. */
+    @Internal
+    public void validateOverride(Peers ofReplica) {
+        if (!Objects.equals(graph, ofReplica.graph)) {
+            throw new IllegalArgumentException("peers.graph must be the same on all nodes");
+        }
     }
 
     /** Returns a copy with the given selection. */

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntPredicate;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 
 /** The faults of the scorecard. They target roles, so they mean the same for every protocol. */
@@ -73,11 +74,14 @@ public enum Disruption {
         return List.of(minority, nodes(cluster, node -> true));
     }
 
-    /** Client i is on the side of replica i modulo the number of replicas. */
+    /** A client is on the side of its home: a replica in its region, or else replica i modulo their number for client i. */
     private static List<List<NodeTarget>> withoutMajority(Cluster cluster) {
         int size = cluster.replicas() / 2;
+        IntUnaryOperator home = node -> cluster.isReplica(node)
+                ? node
+                : cluster.places().localReplicas().homeOf(node, any -> true, node % cluster.replicas());
         return IntStream.rangeClosed(0, (cluster.replicas() - 1) / size)
-                .mapToObj(group -> nodes(cluster, node -> node % cluster.replicas() / size == group))
+                .mapToObj(group -> nodes(cluster, node -> home.applyAsInt(node) / size == group))
                 .toList();
     }
 

@@ -2,7 +2,11 @@ package dev.lockstep.scenario;
 
 import static dev.lockstep.scenario.Verdicts.assertPassed;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lockstep.protocol.Synchrony;
+import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -81,6 +85,32 @@ class GossipStoreTest {
         // in each run, two clients lose their replica, and then try 9 / 11 other dead ones on average: 36 in all
         assertThat(abandoned[0]).isBetween(20L, 55L);
         assertThat(abandoned[1]).isBetween(20L, 55L);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"gossip, 7, 39680, false", "anti-entropy, 7, 39680, false", "gossip, 8, 50680, true"})
+    void theBoundAndTheUseOfDisksFollowTheRevision(String protocol, int revision, long millis, boolean hasDisk) {
+        Scenario scenario = Scenario.fromYaml(
+                "{protocol: %s, runtimeRevision: %d, nodes: 24, clients: 2, groups: 2}".formatted(protocol, revision));
+
+        assertThat(List.of(scenario.deployment(), Deployment.ofOneGroup(scenario)))
+                .allSatisfy(deployment -> {
+                    assertThat(deployment.patience(new Synchrony(Duration.ZERO, Duration.ofMillis(40))))
+                            .hasMillis(millis);
+                    assertThat(deployment.protocol().survivesFailedWrites()).isEqualTo(hasDisk);
+                    assertThat(deployment.invariants().stream()
+                                    .anyMatch(check -> check.name().equals("keeps-synced-data")))
+                            .isEqualTo(hasDisk);
+                });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"gossip", "anti-entropy", "rumor"})
+    void aReplicaCannotHaveItsOwnGraph(String protocol) {
+        assertThatThrownBy(() -> Scenario.builder(protocol)
+                        .overrides(List.of(NodeOverride.of(List.of(0), "options.peers.graph=LINE")))
+                        .build())
+                .hasMessageContaining("peers.graph must be the same on all nodes");
     }
 
     private static RunResult run(long seed, String... fields) {

@@ -5,7 +5,6 @@ import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 import dev.lockstep.check.CompositeInvariant;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.coverage.CoverageSummary;
-import dev.lockstep.groups.GroupIds;
 import dev.lockstep.protocol.Synchrony;
 import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckStatus;
@@ -143,10 +142,7 @@ public final class ResultAccumulator {
      * {@code convergence}, which stands for several.
      */
     private static List<CheckResult> withImpliedPasses(List<CheckResult> listed, Scenario scenario) {
-        Deployment<?> group = Deployment.of(
-                scenario.protocol(),
-                scenario.options(),
-                GroupIds.of(scenario.groups(), scenario.cluster()).one());
+        Deployment<?> group = Deployment.ofOneGroup(scenario);
         List<String> implied = new ArrayList<>();
         for (Invariant invariant : scenario.checks().invariants() ? group.invariants() : List.<Invariant>of()) {
             if (invariant instanceof CompositeInvariant whole && havePassed(List.of(whole), listed)) {

@@ -2,7 +2,6 @@ package dev.lockstep.shrink;
 
 import dev.lockstep.check.Invariant;
 import dev.lockstep.data.Comparators;
-import dev.lockstep.groups.GroupIds;
 import dev.lockstep.protocol.Synchrony;
 import dev.lockstep.replication.CorrectReplicas;
 import dev.lockstep.scenario.Deployment;
@@ -135,10 +134,7 @@ final class UserDeadlines {
     /** Returns the classes in {@code checks.custom}, and those of the protocol's invariants that are not part of Lockstep. */
     private static List<Class<?>> invariantsOfUser(Scenario scenario) {
         List<Class<?>> types = new ArrayList<>(InvariantClasses.of(scenario).types());
-        Deployment<?> group = Deployment.of(
-                scenario.protocol(),
-                scenario.options(),
-                GroupIds.of(scenario.groups(), scenario.cluster()).one());
+        Deployment<?> group = Deployment.ofOneGroup(scenario);
         if (isOfUser(group.protocol().getClass())) {
             Duration hop = scenario.checks().synchronousHop();
             List<Invariant> declared = new ArrayList<>(scenario.checks().invariants() ? group.invariants() : List.of());

@@ -3,7 +3,6 @@ package dev.lockstep.explore.generate;
 import dev.lockstep.data.Comparators;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultType;
-import dev.lockstep.groups.GroupIds;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.host.Observer;
 import dev.lockstep.node.ProtocolEvent;
@@ -90,12 +89,7 @@ public final class EarlyEnd implements Observer {
         return Math.floorMod(seed, FULL_LENGTH_EVERY) != 1
                 && !needsWholeRun(scenario)
                 && scenario.deployment().capabilities().mayEndEarly()
-                && Deployment.of(
-                                scenario.protocol(),
-                                scenario.options(),
-                                GroupIds.of(scenario.groups(), scenario.cluster())
-                                        .one())
-                        .reportsPendingConvergence();
+                && Deployment.ofOneGroup(scenario).reportsPendingConvergence();
     }
 
     @Override

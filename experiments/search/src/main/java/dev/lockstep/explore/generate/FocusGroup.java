@@ -34,10 +34,7 @@ record FocusGroup(GroupIds ids, int group, boolean hitsMachines) {
 
     /** Returns the deployment of one group as a cluster of its own. */
     static Deployment<?> alone(Scenario scenario) {
-        GroupIds ids = GroupIds.of(scenario.groups(), scenario.cluster());
-        return ids.groups() == 1
-                ? scenario.deployment()
-                : Deployment.of(scenario.protocol(), scenario.options(), ids.one());
+        return scenario.groups() == 1 ? scenario.deployment() : Deployment.ofOneGroup(scenario);
     }
 
     /** Moves a schedule that was generated for {@link #alone} to this group. */

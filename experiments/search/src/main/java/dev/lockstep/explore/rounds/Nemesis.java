@@ -64,10 +64,7 @@ final class Nemesis {
         this.ofRun = new KeyedDraw(seed, "explore", "nemesis", 0);
         this.powerFailures = PowerFailures.of(subject.scenario(), seed);
         this.kinds = chooseKinds();
-        Deployment<?> group = Deployment.of(
-                subject.scenario().protocol(),
-                subject.scenario().options(),
-                subject.ids().one());
+        Deployment<?> group = Deployment.ofOneGroup(subject.scenario());
         int survived = group.newQuorum()
                 .survivedFailures(
                         IntStream.range(0, subject.replicas().size()).boxed().toList());
