@@ -15,6 +15,7 @@ import dev.lockstep.measure.LatencyHistogram;
 import dev.lockstep.measure.LatencySummary;
 import dev.lockstep.metric.MetricValues;
 import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.node.RecordClass;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.ReplicaProgress;
 import dev.lockstep.raft.RaftEvent;
@@ -386,6 +387,15 @@ final class Quantities implements ToDoubleFunction<String> {
     }
 
     private void putGossip() {
+        // the type of this event is private to the protocol
+        values.put(
+                "$recoveredEntries",
+                run.events.stream()
+                        .map(Event::content)
+                        .filter(event -> event.getClass().getName().endsWith("antientropy.LogEvent$Recovered"))
+                        .mapToInt(event ->
+                                (Integer) RecordClass.of(event.getClass()).values(event)[0])
+                        .sum());
         putCohortConditions();
         values.put(
                 "$distinctDeliveries",
