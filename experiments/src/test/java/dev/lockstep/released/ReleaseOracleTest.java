@@ -462,6 +462,11 @@ class ReleaseOracleTest {
             // the internal data of the notes, which follow the current definitions
             caveats.removeAll();
         }
+        if (expected.get("undecided") instanceof ArrayNode undecided
+                && actual.path("undecided").isEmpty()) {
+            // progress can now pass where it was undecided, and an empty list has no fields
+            undecided.removeIf(part -> part.path("check").asText().equals("progress"));
+        }
         if (expected.at("/window/includesStartup").asBoolean()
                 && actual.at("/window/wholeRun").asBoolean()) {
             // the window had only requests of the start-up, which the current definition omits
