@@ -42,10 +42,10 @@ final class GenerousBounds {
      * Returns the options that also hold for a different run of the scenario. With datagrams, a request may be overdue at its end by chance,
      * and one such request makes the mean and maximum latency lower bounds, which meet no threshold.
      */
-    static String forAnotherRun(String options, ObjectNode scenario) {
-        return scenario.at("/network/ordering").asText().equals("DATAGRAM")
-                ? options.replaceAll(" --threshold latency(Mean|Max)Millis\\S+", "")
-                : options;
+    static String forAnotherRun(String options, ObjectNode scenario, StoredRun otherRun) {
+        boolean hasOverdueRequest = scenario.at("/network/ordering").asText().equals("DATAGRAM")
+                && otherRun.lowerBounds().contains("latencyMaxMillis");
+        return hasOverdueRequest ? options.replaceAll(" --threshold latency(Mean|Max)Millis\\S+", "") : options;
     }
 
     /** Returns each bound as a function of the release's value. */

@@ -167,9 +167,12 @@ class ReleaseOracleTest {
                 return Optional.empty();
             }
             return Optional.of(() -> {
+                assertThat(current.execute(command + " --out current-" + seed).exitCode())
+                        .isZero();
+                StoredRun rerun = runs(directory.resolve("current-" + seed)).get(0);
                 for (String options : List.of(
                         bounds + " --set " + REVISION + "=" + latestRevision,
-                        GenerousBounds.forAnotherRun(bounds, scenario))) {
+                        GenerousBounds.forAnotherRun(bounds, scenario, rerun))) {
                     Outcome now = current.execute(command + options + " --json");
                     assertThat(now.exitCode()).as("%s: %s", options, now.err()).isZero();
                 }
