@@ -309,6 +309,8 @@ class OwnMetricsTest {
                 .contains("fast (fraction)", "bytes sent");
         assertThat(lockstep(0, "run @s.yaml --seeds 1..2 --measure #FAST --measure offeredPerSecond"))
                 .contains("fast (fraction)", "offered per second");
+        assertThat(lockstep(0, "saturate @s.yaml --seeds 1 --precision 20% --measure #FAST --threshold throughput<100"))
+                .contains("fast (fraction)");
         assertThat(lockstep(0, "tune @s.yaml --minimize #MEAN --samples 0 --seeds 1..3 --over " + DELAY + "=0s,15ms"))
                 .contains(DELAY + "=0s");
         assertThat(lockstep(2, "run @s.yaml --measure #FSAT")).contains("must be a static field", "FAST");

@@ -1,7 +1,9 @@
 package dev.lockstep.report;
 
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Iterables;
 import dev.lockstep.data.NumberFormats;
+import dev.lockstep.metric.MetricLabel;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.page.Band;
 import dev.lockstep.page.Chart;
@@ -16,7 +18,9 @@ import dev.lockstep.page.Verdict;
 import dev.lockstep.saturation.LoadPoint;
 import dev.lockstep.saturation.SampleSize;
 import dev.lockstep.saturation.Saturation;
+import dev.lockstep.saturation.SaturationPlan;
 import dev.lockstep.saturation.SeedSaturation;
+import dev.lockstep.scenario.MetricSelection;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.EstimateText;
@@ -58,9 +62,26 @@ public final class SaturationReport {
     private static final double OPTIMAL_SUCCESS = 0.95;
 
     private final Saturation result;
+    private final Map<String, String> columns;
 
     public SaturationReport(Saturation result) {
         this.result = result;
+        this.columns = columns(result.plan());
+    }
+
+    /** Returns the titles of the table's metrics by name: throughput, latency, and what the user bounds or measures. */
+    private static Map<String, String> columns(SaturationPlan plan) {
+        MetricRegistry registry = MetricRegistry.of(plan.scenario());
+        List<String> ownBounds = plan.bounds().stream()
+                .filter(bound -> !bound.equals(SaturationPlan.MOST_SUCCEED))
+                .toList();
+        Map<String, String> titles = new LinkedHashMap<>(COLUMNS);
+        for (String metric : Iterables.concat(
+                Thresholds.parse(ownBounds, registry).metrics(),
+                MetricSelection.of(plan.scenario()).names())) {
+            titles.putIfAbsent(metric, MetricLabel.of(registry, metric).title());
+        }
+        return titles;
     }
 
     /** Returns why the search has no saturation point; empty if it has one. */
@@ -112,7 +133,7 @@ public final class SaturationReport {
                 .answer(new Facts(facts))
                 .answer(table())
                 .answer(EstimateText.legend(result.curve().stream()
-                        .flatMap(point -> COLUMNS.keySet().stream().map(point.measures()::get))
+                        .flatMap(point -> columns.keySet().stream().map(point.measures()::get))
                         .filter(Objects::nonNull)
                         .toList()))
                 .notes(notes(List.of(result.plan().scenario())));
@@ -215,7 +236,7 @@ public final class SaturationReport {
     /** Returns a row for each offered load. */
     TextTable table() {
         return marked(
-                table(COLUMNS).figures("bounds met", result.curve(), point -> point.kept() + " of " + point.runs()));
+                table(columns).figures("bounds met", result.curve(), point -> point.kept() + " of " + point.runs()));
     }
 
     private TextTable marked(TextTable table) {

@@ -93,6 +93,14 @@ class SaturateCommandTest {
                 .contains("bounds       steady.p99<10ms, succeeded>=95%\n");
     }
 
+    /** The mean of an M/D/1 queue is 1 + u / (2 (1 - u)) service times: 2 at a utilization u of 2/3, and 1.1 at a quarter of that. */
+    @Test
+    void theTableShowsABoundedMetricAtEachLoad() {
+        assertThat(saturate("--seeds", "1", "--threshold", "latency.mean<2ms", "--threshold", "steady.p99<1s").out)
+                .containsPattern(
+                        "steady p99 \\(ms\\) +mean latency \\(ms\\) +bounds met *\n.*\n.* 1\\.(09|1)\\d* +1 of 1");
+    }
+
     @Test
     void jsonOutputIsOneObjectAndNothingElse() {
         Output output = saturate("--seeds", "1..2", "--json", "--precision", "5%");
