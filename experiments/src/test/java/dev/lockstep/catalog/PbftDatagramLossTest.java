@@ -3,6 +3,7 @@ package dev.lockstep.catalog;
 import static dev.lockstep.scenario.Verdicts.assertPassed;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.memory.MemoryMetrics;
 import dev.lockstep.metric.MetricValues;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
@@ -70,10 +71,23 @@ class PbftDatagramLossTest {
                 .hasEntrySatisfying("Nack", sent -> assertThat(sent.messages()).isBetween(1L, 10L * 16 * 2 * 3));
     }
 
+    /** Whole slots below the low watermark would triple the log, which is most of this state. */
+    @Test
+    void repairDoesNotDoubleTheStateOfAReplica() {
+        assertThat(maxStateBytes("network.ordering=DATAGRAM"))
+                .isLessThan(2 * maxStateBytes("network.ordering=IN_ORDER"));
+    }
+
     @Test
     void inOrderLinksGetNoRepair() {
         assertThat(run("network.ordering=IN_ORDER").fingerprint())
                 .isEqualTo(run("network.ordering=IN_ORDER", "runtimeRevision=7").fingerprint());
+    }
+
+    private static double maxStateBytes(String links) {
+        return metric(
+                run(links, "network.loss=0", "options.authentication=SIGNATURES", "memory.limit=1GB"),
+                MemoryMetrics.MAX);
     }
 
     private static RunResult run(String... changes) {

@@ -6,6 +6,7 @@ import dev.lockstep.pbft.TransferMessage.BatchData;
 import dev.lockstep.pbft.TransferMessage.Nack;
 import dev.lockstep.pbft.TransferMessage.Nack.Missing;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Repairs the loss of a datagram without waiting for the status interval. This is not in the papers. A replica measures
@@ -28,11 +29,13 @@ final class GapRepair {
     /** The assigned slots of this view that have not committed, by sequence number and therefore by age. */
     private final TreeMap<Long, Pending> pending = new TreeMap<>();
 
-    /**
-     * The assigned slots of this view, down to one log's length below the low watermark. Otherwise, a loss just before a
-     * checkpoint would cost a state transfer.
-     */
+    /** The assigned slots of this view. Those at or below the low watermark move to {@link #discarded}. */
     private final TreeMap<Long, Slot> recent = new TreeMap<>();
+    /**
+     * The batches of this view, down to one log's length below the low watermark. Otherwise, a loss just before a checkpoint
+     * would cost a state transfer. Whole slots would also retain the votes and certificates.
+     */
+    private final TreeMap<Long, AcceptedBatch> discarded = new TreeMap<>();
 
     private long highestAssigned;
     private long logFullSinceNanos = NEVER;
@@ -51,6 +54,7 @@ final class GapRepair {
     void beginView() {
         pending.clear();
         recent.clear();
+        discarded.clear();
         highestAssigned = 0;
     }
 
@@ -74,7 +78,14 @@ final class GapRepair {
                 }
             }
         }
-        discardUpTo(recent, replica.log.low() - replica.options.log().watermarkDistance());
+        while (!recent.isEmpty() && recent.firstKey() <= replica.log.low()) {
+            Slot slot = recent.pollFirstEntry().getValue();
+            AcceptedBatch accepted = acceptedBatch(slot);
+            if (accepted != null) {
+                discarded.put(slot.sequence, accepted);
+            }
+        }
+        discardUpTo(discarded, replica.log.low() - replica.options.log().watermarkDistance());
     }
 
     /** Measures the agreement of a slot, unless it may have needed a repair. */
@@ -170,24 +181,39 @@ final class GapRepair {
         if (from == replica.primary()) {
             watchUpTo(context, nack.sequence()); // every copy of its pre-prepare may be lost
         }
-        Slot slot = recent.get(nack.sequence());
-        Batch batch = slot == null ? null : slot.batch;
-        if (slot == null || batch == null || !slot.isAtLeast(Stage.PRE_PREPARED)) {
+        long sequence = nack.sequence();
+        Slot slot = recent.get(sequence);
+        AcceptedBatch accepted = slot == null ? discarded.get(sequence) : acceptedBatch(slot);
+        if (accepted == null) {
             return;
         }
         Missing missing = nack.missing();
-        if (missing == Missing.PRE_PREPARE && slot.isProposed && !slot.chosen) {
-            Batch sent = batch.withReferences(replica.options.batching().inlineBytes());
-            context.send(from, ordering.prePrepare(context, slot.sequence, slot.digest, sent));
+        if (missing == Missing.PRE_PREPARE && accepted.hasSentPrePrepare) {
+            Batch sent =
+                    accepted.batch.withReferences(replica.options.batching().inlineBytes());
+            context.send(from, ordering.prePrepare(context, sequence, accepted.digest, sent));
         } else if (missing == Missing.BATCH) {
             context.send(
                     from,
-                    new BatchData(slot.sequence, batch, replica.id, replica.authentication.directForOne(context)));
-        } else if (missing == Missing.PREPARE && slot.prepares.has(replica.id)) {
-            context.send(from, ordering.prepare(context, slot));
-        } else if (missing == Missing.COMMIT && slot.commits.has(replica.id)) {
-            context.send(from, ordering.commit(context, slot));
+                    new BatchData(sequence, accepted.batch, replica.id, replica.authentication.directForOne(context)));
+        } else if (missing == Missing.PREPARE && accepted.hasSentPrepare) {
+            context.send(from, ordering.prepare(context, sequence, accepted.digest));
+        } else if (missing == Missing.COMMIT && accepted.hasSentCommit) {
+            context.send(from, ordering.commit(context, sequence, accepted.digest));
         }
+    }
+
+    private @Nullable AcceptedBatch acceptedBatch(Slot slot) {
+        Batch batch = slot.batch;
+        if (batch == null || !slot.isAtLeast(Stage.PRE_PREPARED)) {
+            return null;
+        }
+        return new AcceptedBatch(
+                batch,
+                slot.digest,
+                slot.isProposed && !slot.chosen,
+                slot.prepares.has(replica.id),
+                slot.commits.has(replica.id));
     }
 
     private static void discardUpTo(TreeMap<Long, ?> slots, long sequence) {
@@ -195,6 +221,10 @@ final class GapRepair {
             slots.pollFirstEntry();
         }
     }
+
+    /** What this replica needs to retransmit its messages for a slot. */
+    private record AcceptedBatch(
+            Batch batch, long digest, boolean hasSentPrePrepare, boolean hasSentPrepare, boolean hasSentCommit) {}
 
     /** A slot that has not committed, and the time at which this replica learned of it. */
     private static final class Pending {
