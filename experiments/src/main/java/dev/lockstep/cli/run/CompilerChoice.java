@@ -24,14 +24,14 @@ final class CompilerChoice {
     /** The launcher sets this property if it has disabled the optimizing compiler. */
     static final String FIRST_TIER_PROPERTY = "lockstep.firstTierOnly";
 
-    /** The CPU time of a short simulation. The optimizing compiler pays for itself at about twice this. */
-    static final double SHORT_SECONDS = 1.5;
+    /** Up to this CPU time, a simulation ends about as soon without the optimizing compiler, and costs less. */
+    static final double SHORT_SECONDS = 3;
 
     /** Longer than a short simulation, so that a restarted one does not count as short again. */
-    static final double RESTART_AFTER_SECONDS = 2;
+    static final double RESTART_AFTER_SECONDS = 4;
 
     /** With less CPU time left, a restart costs more than it saves. */
-    static final double RESTART_REMAINING_SECONDS = 8;
+    static final double RESTART_REMAINING_SECONDS = 16;
 
     /** Ends a run that has to be restarted. */
     static final class LongRunException extends CancellationException {

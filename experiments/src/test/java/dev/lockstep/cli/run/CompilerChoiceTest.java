@@ -33,8 +33,16 @@ class CompilerChoiceTest {
         choice("/a b.yaml", true).completed(0.4);
         assertThat(Files.readAllLines(file)).containsExactly("/a b.yaml", "/c.yaml");
 
-        choice("/a b.yaml", true).completed(3);
+        choice("/a b.yaml", true).completed(3.5);
         assertThat(Files.readAllLines(file)).containsExactly("/c.yaml");
+    }
+
+    @Test
+    void aShortRunIsListedAlthoughProfilingForTheOptimizingCompilerSlowedIt() throws IOException {
+        // ten seconds of Raft take about 1 s with the first tier alone, and up to 2.2 s with both compilers
+        choice("/a", false).completed(2.2);
+
+        assertThat(Files.readAllLines(file)).containsExactly("/a");
     }
 
     @Test
@@ -60,24 +68,24 @@ class CompilerChoiceTest {
     void aRunWithMuchLeftToDoIsRestartedAndLeavesTheList() {
         choice("/a", false).completed(0.5);
 
-        assertThatThrownBy(() -> choice("/a", true).listener(() -> 2.1).reached(1, 10, 0))
+        assertThatThrownBy(() -> choice("/a", true).listener(() -> 4.1).reached(1, 10, 0))
                 .isInstanceOf(LongRunException.class);
         assertThat(file).isEmptyFile();
     }
 
     @Test
     void aRunThatHasNotReachedItsFirstReportIsRestartedToo() {
-        assertThatThrownBy(() -> choice("/a", true).listener(() -> 2.1).poll()).isInstanceOf(LongRunException.class);
+        assertThatThrownBy(() -> choice("/a", true).listener(() -> 4.1).poll()).isInstanceOf(LongRunException.class);
     }
 
     @Test
     void aRunThatHasReadAStreamIsNotRestarted() {
         CompilerChoice choice = choice("/a", true);
         choice.trackingInputs(() -> TextFiles.exists(file));
-        assertThatThrownBy(() -> choice.listener(() -> 2.1).poll()).isInstanceOf(LongRunException.class);
+        assertThatThrownBy(() -> choice.listener(() -> 4.1).poll()).isInstanceOf(LongRunException.class);
 
         choice.trackingInputs(() -> TextFiles.exists(Path.of("-")));
-        assertThatCode(() -> choice.listener(() -> 2.1).poll()).doesNotThrowAnyException();
+        assertThatCode(() -> choice.listener(() -> 4.1).poll()).doesNotThrowAnyException();
     }
 
     @Test
