@@ -167,9 +167,10 @@ class ReleaseOracleTest {
                 return Optional.empty();
             }
             return Optional.of(() -> {
-                assertThat(current.execute(command + " --out current-" + seed).exitCode())
-                        .isZero();
-                StoredRun rerun = runs(directory.resolve("current-" + seed)).get(0);
+                String out = "sweep-current-" + seed;
+                Outcome unbounded = current.execute(command + " --out " + out);
+                assertThat(unbounded.exitCode()).as(unbounded.err()).isZero();
+                StoredRun rerun = runs(directory.resolve(out)).get(0);
                 for (String options : List.of(
                         bounds + " --set " + REVISION + "=" + latestRevision,
                         GenerousBounds.forAnotherRun(bounds, scenario, rerun))) {
