@@ -93,7 +93,8 @@ class ReleaseOracleTest {
                         Arguments.of("df2b22c", 1, 4),
                         Arguments.of("72a7814", 5, 5),
                         Arguments.of("97b98fb04", 6, 6),
-                        Arguments.of("f70e39b19", 7, 7))
+                        Arguments.of("f70e39b19", 7, 7),
+                        Arguments.of("149ff8f94", 8, 8))
                 .filter(one -> String.valueOf(one.get()[0]).startsWith(System.getProperty("release", "")));
     }
 
