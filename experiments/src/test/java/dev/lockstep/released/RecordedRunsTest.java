@@ -18,7 +18,8 @@ class RecordedRunsTest {
                 "/released/runs-df2b22c.txt",
                 "/released/runs-72a7814.txt",
                 "/released/runs-97b98fb04.txt",
-                "/released/runs-f70e39b19.txt"
+                "/released/runs-f70e39b19.txt",
+                "/released/runs-149ff8f94.txt"
             },
             delimiter = ' ',
             quoteCharacter = '`')
