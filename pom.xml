@@ -629,6 +629,8 @@
                 <!-- They walk object graphs: fields sorted by name, and identity only to skip what was visited. -->
                 <exclude>dev/lockstep/byzantine/Parts*</exclude>
                 <exclude>dev/lockstep/byzantine/SeenSignatures*</exclude>
+                <!-- Its thread-local allocator exists only on real threads. -->
+                <exclude>dev/lockstep/node/Payloads.class</exclude>
               </excludes>
             </configuration>
           </execution>

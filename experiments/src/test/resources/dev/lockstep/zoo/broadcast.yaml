@@ -54,8 +54,8 @@ mutants:
     known: ChainSafe/js-libp2p-gossipsub issue 161
     edits:
       - in: gossip/broadcast/BroadcastNode
-        replace: "delivered.put(gossip.id(), gossip);"
-        by: "if (delivered.size() >= 4) { delivered.clear(); } delivered.put(gossip.id(), gossip);"
+        replace: "delivered.put(gossip.id(), gossip.withOwnPayload());"
+        by: "if (delivered.size() >= 4) { delivered.clear(); } delivered.put(gossip.id(), gossip.withOwnPayload());"
   - name: acknowledges-without-neighbours
     fault: a node without neighbours acknowledges a message and drops it
     known: model of Plumtree, section 3.3

@@ -12,6 +12,7 @@ import dev.lockstep.metric.Relation;
 import dev.lockstep.metric.ResourceMetrics;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.scenario.HeapGrowth;
+import dev.lockstep.scenario.MissingPayloads;
 import dev.lockstep.scenario.RunResult;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -126,6 +127,9 @@ final class Threshold {
         if (HeapProbing.distorts(metric(), result)) {
             value = OptionalDouble.empty();
             whyAbsent = "no value: " + HeapProbing.DISTORTED;
+        } else if (MissingPayloads.invalidate(metric(), result.measures())) {
+            value = OptionalDouble.empty();
+            whyAbsent = "no value: " + MissingPayloads.REASON;
         }
         runs++;
         OptionalDouble graded = graded(value, result);

@@ -44,6 +44,25 @@ public final class HeapWatch implements AutoCloseable {
         return watch;
     }
 
+    /** Returns the likely causes if a run with payloads exhausts the heap, given the option that omits them. */
+    public static String payloadCauses(String option) {
+        return "the bytes of the values in each replica's store, log and snapshots, which " + option
+                + " omits, a backlog of requests, or the memory that the code under test keeps";
+    }
+
+    /** Returns false if another limit than the heap's was reached. */
+    public static boolean isOfHeap(OutOfMemoryError error) {
+        try {
+            String reason = String.valueOf(error.getMessage());
+            return !(reason.contains("native thread")
+                    || reason.contains("Metaspace")
+                    || reason.contains("class space")
+                    || reason.contains("buffer memory"));
+        } catch (OutOfMemoryError heapIsFull) {
+            return true;
+        }
+    }
+
     private void watch(Detector detector, Runnable action) {
         try {
             awaitThrashing(detector);

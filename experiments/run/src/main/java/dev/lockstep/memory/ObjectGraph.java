@@ -1,5 +1,6 @@
 package dev.lockstep.memory;
 
+import dev.lockstep.node.Payloads;
 import dev.lockstep.protocol.Value;
 import java.io.ByteArrayOutputStream;
 import java.io.StringWriter;
@@ -33,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One breadth-first traversal of references, which sums the sizes of objects by {@linkplain FieldSize path} and counts
- * each object once. It calls only methods of the JDK, so it cannot change a run.
+ * each object once. It calls only methods of the JDK, so it cannot change a run. It omits {@link HeldPayloads}.
  */
 final class ObjectGraph {
 
@@ -178,8 +179,9 @@ final class ObjectGraph {
             return;
         }
         ClassLayout shape = ClassLayout.of(type);
-        long bytes =
-                layout.objectBytes(shape.primitiveBytes(), shape.references().size());
+        boolean isHolder = object instanceof Payloads.Holder;
+        long bytes = layout.objectBytes(
+                shape.primitiveBytes(), shape.references().size() - (isHolder && layout.isModel() ? 1 : 0));
         if (layout.isModel() && object instanceof Value value) {
             path.add(bytes + layout.arrayBytes(value.sizeBytes()), 1);
             return;
@@ -187,7 +189,7 @@ final class ObjectGraph {
         byClass.accept(type.getName(), bytes);
         for (Field field : shape.references()) {
             Object part = read(field, object);
-            if (part != null) {
+            if (part != null && !(isHolder && part instanceof byte[])) {
                 follow(part, path.child(field, field.getName()));
             }
         }

@@ -1,10 +1,14 @@
 package dev.lockstep.scenario;
 
+import dev.lockstep.check.FailedCode;
+import dev.lockstep.data.HeapLimit;
+import dev.lockstep.execution.HeapWatch;
 import dev.lockstep.measure.LatencySummary;
 import dev.lockstep.measure.OperationCounts;
 import dev.lockstep.measure.RunRecorder;
 import dev.lockstep.measure.WindowListener;
 import dev.lockstep.node.Internal;
+import dev.lockstep.realtime.PayloadMode;
 import dev.lockstep.realtime.ResourceSample;
 import dev.lockstep.realtime.ResourceUse;
 import dev.lockstep.realtime.Threads;
@@ -162,6 +166,7 @@ public final class RealRun {
 
     /** Like {@link #execute()}, and reports the progress. */
     public RealResult execute(ProgressListener progress) {
+        payloadWarning().ifPresent(warning -> System.err.println("lockstep: " + warning));
         RealResult result = executeQuietly(progress);
         result.whyInvalid()
                 .ifPresent(reason -> System.err.println(
@@ -172,6 +177,24 @@ public final class RealRun {
     /** Executes the run without the warning, for a caller that reports interference itself. */
     @Internal
     public RealResult executeQuietly(ProgressListener progress) {
-        return RealTimeLock.shared(engine::stop, () -> engine.execute(progress));
+        // created in advance, because the replicas still fill the heap when it is thrown
+        OutOfMemoryError explained =
+                new OutOfMemoryError(HeapLimit.exhausted(HeapWatch.payloadCauses("RealThreads.withoutPayloads()")));
+        try {
+            return RealTimeLock.shared(engine::stop, () -> engine.execute(progress));
+        } catch (RuntimeException | OutOfMemoryError failure) {
+            OutOfMemoryError cause = FailedCode.outOfMemory(failure);
+            if (cause == null || engine.payloads().mode() == PayloadMode.NONE || !HeapWatch.isOfHeap(cause)) {
+                throw failure;
+            }
+            explained.initCause(failure);
+            throw explained;
+        }
+    }
+
+    /** Returns what to print before the run, if the bytes of its values do not fit the heap. */
+    @Internal
+    public Optional<String> payloadWarning() {
+        return engine.payloads().warning();
     }
 }

@@ -121,9 +121,11 @@ class RealLeakTest {
             double modeled = (double)
                     new NodeSizes().of(simulation.node(1), null).orElseThrow().totalBytes();
 
-            assertThat(NodeSizes.meanBytes(heap, 3).orElseThrow()).isBetween(0.99 * modeled, 1.01 * modeled);
-            assertThat(NodeSizes.meanBytes(heap, 1)).isEmpty();
-            assertThat(NodeSizes.meanBytes(new Heap(0, 12, 4, Map.of(), List.of(), nodes, objects -> objects < 3), 3))
+            assertThat(new ReplicaHeaps(heap, 3, true).sizes().orElseThrow().meanBytes())
+                    .isBetween(0.99 * modeled, 1.01 * modeled);
+            assertThat(new ReplicaHeaps(heap, 1, true).sizes()).isEmpty();
+            assertThat(new ReplicaHeaps(new Heap(0, 12, 4, Map.of(), List.of(), nodes, objects -> objects < 3), 3, true)
+                            .sizes())
                     .isEmpty();
         }
     }

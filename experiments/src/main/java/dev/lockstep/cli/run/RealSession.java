@@ -153,6 +153,7 @@ final class RealSession {
         Recorder recorder = session.startRecording(onThreads.name(), 2);
         String setUp = RealOutcome.setUp(onThreads, seed, hasProcesses);
         session.printSetUp(setUp);
+        Objects.requireNonNull(run).payloadWarning().ifPresent(session.messages()::println);
         if (metrics != null) {
             session.messages().println("metrics at " + metrics.url());
         }
