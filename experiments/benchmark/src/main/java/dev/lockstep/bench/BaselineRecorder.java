@@ -3,6 +3,7 @@ package dev.lockstep.bench;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.cost.Costs;
 import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.metric.ResourceMetrics;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.scenario.Runner;
@@ -75,12 +76,23 @@ public final class BaselineRecorder implements SweepSink {
                     StoredRevision.write(
                             cell.scenario(), threaded.contains(cell.scenario().protocol())),
                     runs.get(cell.index()),
-                    metrics.revisions(),
+                    revisions(metrics, runs.get(cell.index())),
                     written.get(cell.scenario().name()),
                     null);
             cases.add(GateChoice.withDefault(one, metrics));
         }
         return Baseline.of(plan.seeds(), cases, costs, !threaded.isEmpty()).withAdded(plan.addedMetrics());
+    }
+
+    private static SortedMap<String, Integer> revisions(MetricRegistry metrics, List<BaselineRun> runs) {
+        SortedMap<String, Integer> revisions = new TreeMap<>(metrics.revisions());
+        for (BaselineRun run : runs) {
+            ResourceMetrics.REGISTERED.stream()
+                    .filter(metric -> run.figures().containsKey(metric.name()))
+                    .forEach(metric -> revisions.put(metric.name(), ResourceMetrics.revisionIn(run.figures(), metric)));
+        }
+        revisions.values().removeIf(revision -> revision == 0);
+        return revisions;
     }
 
     private Set<String> protocolsThatDependOnJdk() {

@@ -5,19 +5,23 @@ import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.TextFiles;
 import dev.lockstep.host.CostModel;
+import dev.lockstep.node.Internal;
+import dev.lockstep.realtime.PayloadMode;
 import dev.lockstep.scenario.Disk;
 import dev.lockstep.scenario.FittedCosts;
+import dev.lockstep.scenario.Machinery;
 import dev.lockstep.scenario.MeasuredParts;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.SharedProcess;
 import dev.lockstep.scenario.syntax.FormatHeader;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * The measured costs of a protocol on one machine, as stored in a file. Scenarios refer to its parts by name.
  *
  * @param protocol the name of the protocol
- * @param machinery the threading model and transport used
+ * @param machinery the threading model and transport used, and whether values had their bytes
  * @param java the JVM version
  * @param isDisturbed whether other processes competed for the CPU
  * @param costs the CPU costs of a replica
@@ -34,6 +38,8 @@ public record Calibration(
         Disk disk,
         Duration fsyncCpu,
         SharedProcess process) {
+
+    static final String WITH_PAYLOADS = ", payloads";
 
     /**
      * Reads the calibration with the given name.
@@ -69,5 +75,14 @@ public record Calibration(
                 .process(process)
                 .disk(hasFiles ? disk : scenario.disk())
                 .build();
+    }
+
+    /** Returns how this was measured, if a run of the scenario would differ. Pass machinery without files. */
+    @Internal
+    public Optional<String> mismatch(Machinery run, Scenario scenario) {
+        boolean hasPayloads = run.payloadsOf(scenario).mode() != PayloadMode.NONE;
+        return machinery.equals(run + (hasPayloads ? WITH_PAYLOADS : ""))
+                ? Optional.empty()
+                : Optional.of(machinery + (machinery.endsWith(WITH_PAYLOADS) ? "" : ", no payloads"));
     }
 }

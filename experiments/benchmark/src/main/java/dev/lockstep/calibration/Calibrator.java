@@ -1,17 +1,20 @@
 package dev.lockstep.calibration;
 
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.execution.CompilerDirectives;
 import dev.lockstep.host.CostModel;
+import dev.lockstep.realtime.PayloadMode;
 import dev.lockstep.realtime.TurnProbe;
 import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.Disk;
 import dev.lockstep.scenario.Instruments;
 import dev.lockstep.scenario.Machinery;
 import dev.lockstep.scenario.Pauses;
+import dev.lockstep.scenario.PayloadPlan;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.RealRun;
@@ -69,6 +72,7 @@ public final class Calibrator {
     private final Duration stageTime;
     private final Consumer<String> progress;
     private volatile boolean isStopped;
+    private PayloadPlan payloads = PayloadPlan.NONE;
     private long succeeded;
     private boolean isDisturbed;
     private final Set<String> warnings = new LinkedHashSet<>();
@@ -109,6 +113,7 @@ public final class Calibrator {
         progress.accept("disk and authenticators");
         DiskTrial disk = DiskTrial.in(directory, stageTime.dividedBy(4));
         CostModel rest = Authenticators.measured(base.costs(), stageTime.dividedBy(4));
+        planPayloads();
         warmUp();
         List<NodeProbe> timed = new ArrayList<>();
         for (String size : VALUE_SIZES) {
@@ -136,7 +141,7 @@ public final class Calibrator {
         ProcessFit threads = new ProcessFit(stages, callbacks);
         return new Calibration(
                 base.protocol(),
-                machinery.get().toString(),
+                machinery.get() + (payloads.mode() == PayloadMode.NONE ? "" : Calibration.WITH_PAYLOADS),
                 Runtime.version().toString(),
                 isDisturbed,
                 callbacks.model(threads.scale(), rest),
@@ -176,13 +181,29 @@ public final class Calibrator {
         return loaded(clients, "100B", duration).toBuilder().checks(checks).build();
     }
 
+    /** The cost of a byte is the difference between stages, so all follow the plan of the one with the largest values. */
+    private void planPayloads() {
+        Duration length = stageTime.plus(stageTime.dividedBy(SETTLING_PART));
+        payloads = machinery.get().payloadsOf(loaded(BUSY_CLIENTS, Iterables.getLast(VALUE_SIZES), length));
+        if (payloads.neededMebibytes() > 0) {
+            progress.accept(
+                    "WARNING: the model omits the cost of the values' bytes, because they need a heap of at least "
+                            + payloads.neededMebibytes() + " MiB: raise it with -Xmx in LOCKSTEP_JAVA_OPTS");
+        }
+    }
+
     private void warmUp() {
         progress.accept("warming up");
         Duration longest = stageTime.multipliedBy(WARM_UP_STAGES);
         // Use both kinds of probe; otherwise code compiled for one kind is deoptimized when the other appears.
         Instruments instruments =
                 new Instruments(true, null, node -> new NodeProbe(node % 2 == 0 ? CpuClock::nanos : null));
-        WarmUp warmUp = new WarmUp(loaded(BUSY_CLIENTS, "100B", longest), SEED, machinery.get(), longest, instruments);
+        WarmUp warmUp = new WarmUp(
+                loaded(BUSY_CLIENTS, "100B", longest),
+                SEED,
+                machinery.get().withPayloadPlan(payloads),
+                longest,
+                instruments);
         warmUp.execute(stopping(warmUp::stop));
     }
 
@@ -194,7 +215,11 @@ public final class Calibrator {
                 null,
                 node -> probes.computeIfAbsent(node, first -> new NodeProbe(node < base.nodes() ? cpuClock : null)));
         RealRun run = new RealRun(
-                loaded(clients, valueSize, settling.plus(stageTime)), SEED, machinery.get(), settling, instruments);
+                loaded(clients, valueSize, settling.plus(stageTime)),
+                SEED,
+                machinery.get().withPayloadPlan(payloads),
+                settling,
+                instruments);
         RealResult result = run.executeQuietly(stopping(run::stop));
         if (isStopped) {
             throw new CancellationException("interrupted");

@@ -39,7 +39,7 @@ public record Criterion(String name, String label, String unit) {
     public static final Criterion JVM_CPU = new Criterion("jvmCpuMicrosPerOperation", "JVM CPU per operation", "us");
     public static final Criterion JVM_ALLOCATION =
             new Criterion("jvmAllocatedBytesPerOperation", "JVM bytes allocated per op.", "");
-    public static final Criterion JVM_HEAP = new Criterion("jvmHeapMebibytes", "JVM live heap", "MiB");
+    public static final Criterion JVM_HEAP = new Criterion("jvmHeapMebibytes", "JVM heap per replica", "MiB");
 
     /** Returns this criterion for a cluster of the given size. */
     public Criterion at(int nodes) {

@@ -1,26 +1,24 @@
 package dev.lockstep.scorecard;
 
-import static dev.lockstep.node.TimeUnits.NANOS_PER_MICRO;
 
 import dev.lockstep.realtime.HeapUse;
-import dev.lockstep.realtime.ResourceUse;
-import dev.lockstep.realtime.ThreadUse;
 import dev.lockstep.realtime.Threads;
 import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.CryptographyUse;
 import dev.lockstep.scenario.Instruments;
 import dev.lockstep.scenario.Machinery;
+import dev.lockstep.scenario.MissingPayloads;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.RealRun;
+import dev.lockstep.scenario.ResourceValues;
 import dev.lockstep.scenario.RunNote;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioBuilder;
-import java.lang.ref.Reference;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** Measures the JVM resources of a protocol on real threads, at the environment's load. Nothing else may run meanwhile. */
 final class RealExperiment {
@@ -30,7 +28,6 @@ final class RealExperiment {
     private static final Duration CHECKED = Duration.ofSeconds(1);
     private static final Duration WARM_UP = Duration.ofSeconds(2);
     private static final Duration MEASURED = Duration.ofSeconds(3);
-    private static final double MEBIBYTE = 1 << 20;
 
     private RealExperiment() {}
 
@@ -73,27 +70,23 @@ final class RealExperiment {
     }
 
     private static void measure(Scenario scenario, Trial trial, Duration measureFrom) {
-        long heapBefore = HeapUse.live();
+        // the garbage of earlier runs would be collected during this one
+        HeapUse.collected();
         RealRun run = prepare(scenario, trial, measureFrom);
         RealResult result = run.executeQuietly(ProgressListener.NONE);
-        long heapBytes = HeapUse.live() - heapBefore;
-        Reference.reachabilityFence(run);
-
-        ResourceUse use = result.resources();
-        long operations = result.operations().succeeded();
         if (!result.violations().isEmpty()) {
             trial.omit(CRITERIA, Trial.CHECK_FAILED);
             trial.realViolation = result.violations().get(0);
-        } else if (use == null || operations == 0) {
+        } else if (result.resources() == null || result.operations().succeeded() == 0) {
             trial.omit(CRITERIA, Trial.NO_SUCCESS);
         } else {
-            ThreadUse replicas = use.replicas().stream()
-                    .map(ResourceUse.NodeUse::use)
-                    .reduce(ThreadUse::plus)
-                    .orElseThrow();
-            trial.put(Criterion.JVM_CPU, divide(replicas.cpuNanos(), operations * NANOS_PER_MICRO), "not measured");
-            trial.put(Criterion.JVM_ALLOCATION, divide(replicas.allocatedBytes(), (double) operations), "not measured");
-            trial.put(Criterion.JVM_HEAP, heapBytes > 0 ? heapBytes / MEBIBYTE : null, "not measured");
+            Map<String, Double> values = ResourceValues.of(result);
+            trial.put(Criterion.JVM_CPU, values.get(ResourceValues.REPLICAS_CPU), "not measured");
+            trial.put(Criterion.JVM_ALLOCATION, values.get(ResourceValues.REPLICAS_ALLOCATED), "not measured");
+            trial.put(Criterion.JVM_HEAP, values.get(ResourceValues.HEAP_PER_REPLICA), "not measured");
+            if (!MissingPayloads.hasPayloads(result.measures())) {
+                trial.caveat(CRITERIA, run.payloadWarning().orElse("the JVM metrics omit the bytes of values"));
+            }
             if (result.cryptography() == CryptographyUse.OMITTED) {
                 trial.caveat(
                         CRITERIA,
@@ -107,9 +100,5 @@ final class RealExperiment {
                     .filter(note -> note.kind().isOfTimings())
                     .forEach(note -> trial.caveat(CRITERIA, note.subject() + " during the runs on real threads"));
         }
-    }
-
-    private static @Nullable Double divide(@Nullable Long total, double divisor) {
-        return total == null ? null : total / divisor;
     }
 }

@@ -67,6 +67,7 @@ public final class RealArms implements RunExecutor {
             warmedUp.set(cell.index());
             WarmUp warmUp = new WarmUp(scenario, seed, Machinery.inMemory(Threads.perReplica()), WarmUp.LONGEST);
             stoppable(warmUp::stop, () -> warmUp.execute(ProgressListener.NONE));
+            warmUp.warning().ifPresent(line -> System.err.println("lockstep: " + scenario.name() + ": " + line));
         }
         // the garbage of earlier runs would inflate the first pauses
         HeapUse.collected();

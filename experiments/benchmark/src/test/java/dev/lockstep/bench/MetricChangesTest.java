@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.NullNode;
 import dev.lockstep.bench.MetricNote.Kind;
 import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.metric.ResourceMetrics;
+import dev.lockstep.protocol.Metric;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.ResourceValues;
 import dev.lockstep.scenario.ScenarioTree;
@@ -210,6 +212,41 @@ class MetricChangesTest {
                 new BaselineCase("case", NullNode.instance, List.of(pairs.get(0).before()), revisions());
         MetricChanges compared = new MetricChanges(baseline, pairs, METRICS, 0.05, true);
         return new CaseComparison("case", pairs.size(), 0, 0, compared.changes(), compared.notes(), 0);
+    }
+
+    /** Releases without payloads, and real processes, do not record whether they have them. */
+    @ParameterizedTest
+    @CsvSource({
+        "live_heap_max_mib, NaN, 0, 900, false",
+        "live_heap_max_mib, NaN, NaN, 900, true",
+        "live_heap_max_mib, 0, 0, 900, true",
+        "per_replica_heap_mib, 1, 1, 900, true",
+        "per_replica_heap_mib, 0, 1, 900, false",
+        "per_replica_heap_mib, 1, 0, NaN, true",
+        "operation_replicas_allocated_bytes, NaN, 0, 900, true",
+        "operation_replicas_allocated_bytes, NaN, 1, 900, false"
+    })
+    void aResourceIsComparedOnlyWithTheSameDefinition(
+            String resource, double payloadsBefore, double payloadsNow, double value, boolean isWorse) {
+        Metric metric = ResourceMetrics.find(ResourceValues.PREFIX + resource).orElseThrow();
+        BaselineRun before = withPayloads(payloadsBefore, metric, 10);
+        SortedMap<String, Integer> stored = new TreeMap<>(Map.of(metric.name(), Double.isNaN(payloadsBefore) ? 0 : 1));
+        MetricChanges compared = new MetricChanges(
+                new BaselineCase("case", NullNode.instance, List.of(before), stored),
+                List.of(new MetricChanges.Pair(before, withPayloads(payloadsNow, metric, value))),
+                METRICS,
+                0.05,
+                true);
+
+        assertThat(new CaseComparison("case", 1, 0, 0, compared.changes(), compared.notes(), 0).isRegression())
+                .isEqualTo(isWorse);
+    }
+
+    private static BaselineRun withPayloads(double payloads, Metric metric, double value) {
+        SortedMap<String, Double> values =
+                new TreeMap<>(Map.of(ResourceValues.PAYLOADS, payloads, metric.name(), value));
+        values.values().removeIf(each -> each.isNaN());
+        return new BaselineRun(1, "", true, values);
     }
 
     private static BaselineRun realRun(String name, double value, double messages) {

@@ -6,6 +6,7 @@ import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.NameOrder;
 import dev.lockstep.history.TrendSeries.Batch;
 import dev.lockstep.recording.RunLine;
+import dev.lockstep.scenario.ResourceValues;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -24,6 +25,7 @@ final class TrendQueries {
     /**
      * The probes of a search are different scenarios, so a search is identified by its first probe. So are trials for which an
      * experiment generates the initial state and faults from each seed. A lower bound is never the best value of a search.
+     * Real runs with payloads, without them, and from before they were recorded define resources differently, so each have a trend.
      */
     private static final String BATCHES = """
         WITH settings AS (
@@ -33,7 +35,11 @@ final class TrendQueries {
         ), wanted AS (
             SELECT r.run, r.scenario, r.protocol, r.clock, r.held, r.cpu_seconds, r.events,
                 s.kind IN ('saturate', 'tune', 'diagnose') AS is_search,
-                CASE WHEN is_search THEN json_object('search', s.kind) ELSE r.parameters END AS parameters,
+                CASE WHEN is_search THEN json_object('search', s.kind)
+                    WHEN count(DISTINCT coalesce(p.value, -1)) OVER (PARTITION BY r.scenario, r.parameters, r.clock) > 1
+                        THEN json_merge_patch(r.parameters, json_object('payloads',
+                            CASE p.value WHEN 1 THEN 'yes' WHEN 0 THEN 'no' ELSE 'unrecorded' END))
+                    ELSE r.parameters END AS parameters,
                 CASE WHEN is_search THEN arg_min(r.scenario_hash, r.number) OVER (PARTITION BY r.session, r.scenario)
                     WHEN s.kind = 'run' AND count(DISTINCT r.seed) OVER trials = count(*) OVER trials
                         THEN arg_min(r.scenario_hash, r.number) OVER trials
@@ -41,6 +47,7 @@ final class TrendQueries {
                 strftime(date_trunc('$period', r.finished_at), '%Y-%m-%d') AS period,
                 coalesce(f.value, 0) AS revision
             FROM runs r JOIN sessions s USING (session) LEFT JOIN figures f ON f.run = r.run AND f.name = '$revision'
+                LEFT JOIN figures p ON p.run = r.run AND p.name = '$payloads'
                 LEFT JOIN settings USING (scenario_hash)
             WHERE $filter
             WINDOW trials AS (PARTITION BY r.session, setting)
@@ -92,6 +99,7 @@ final class TrendQueries {
         HistoryFilter.Condition condition = filter.onRuns();
         String sql = BATCHES.replace("$period", period.name().toLowerCase(Locale.ROOT))
                 .replace("$revision", RunLine.METRICS_REVISION)
+                .replace("$payloads", ResourceValues.PAYLOADS)
                 .replace("$added", RunLine.ADDED)
                 .replace("$bound", RunLine.LOWER_BOUND)
                 .replace("$filter", condition.sql());

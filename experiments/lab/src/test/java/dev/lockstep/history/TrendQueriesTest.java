@@ -26,6 +26,21 @@ class TrendQueriesTest {
     @TempDir
     private Path folder;
 
+    @Tag("full")
+    @Test
+    void runsWithAndWithoutPayloadsAndThoseOfEarlierReleasesHaveSeparateTrends() {
+        record("nodes: 3", "nodes: 3", "nodes: 3");
+        HistoryStore.open(file()).close();
+        try (Database database = Database.open(file())) {
+            database.execute("UPDATE stored.figure SET name = 'resources.payloads', value = (run LIKE '%/1')::INT"
+                    + " WHERE name = 'messages' AND NOT" + FIRST_RUN);
+        }
+
+        assertThat(trends("latency.p99"))
+                .extracting(trend -> trend.parameters().get("payloads"))
+                .containsExactly("no", "unrecorded", "yes");
+    }
+
     @Tag("ci")
     @Test
     void scenariosThatShareANameHaveSeparateTrendsUnlessOnlyTheDescriptionDiffers() {

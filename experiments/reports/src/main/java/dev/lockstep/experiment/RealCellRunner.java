@@ -1,16 +1,14 @@
 package dev.lockstep.experiment;
 
-import com.google.common.io.MoreFiles;
-import com.google.common.io.RecursiveDeleteOption;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.metric.HeapProbing;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.ResourceCoverage;
-import dev.lockstep.realtime.Disks;
 import dev.lockstep.realtime.HeapUse;
 import dev.lockstep.runlog.RunLog;
 import dev.lockstep.scenario.Comparison;
+import dev.lockstep.scenario.Machinery;
 import dev.lockstep.scenario.Prediction;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.RealResult;
@@ -21,12 +19,10 @@ import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.JitSettling;
 import dev.lockstep.sweep.RealCell;
 import dev.lockstep.sweep.RealProcedure;
+import dev.lockstep.sweep.ScratchDirectory;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.threshold.Thresholds;
 import dev.lockstep.threshold.WindowWatch;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,6 +35,7 @@ import java.util.stream.Stream;
 final class RealCellRunner {
 
     static final String THRESHOLD = "threshold";
+    private static final String FILES = "withFiles=";
 
     private final Cell cell;
     private final Scenario scenario;
@@ -80,7 +77,7 @@ final class RealCellRunner {
             runner.requireSupported();
             runner.requireMeasurable(setup.metrics());
             if (options.directory != null) {
-                delete(newDirectory(options.directory));
+                ScratchDirectory.in(FILES, options.directory).close();
             }
             return runner;
         } catch (IllegalArgumentException e) {
@@ -125,9 +122,7 @@ final class RealCellRunner {
         options.machinery(null).payloadsOf(scenario).warning().ifPresent(this::print);
         JitSettling settling = new JitSettling(this::print);
         if (options.warmUp == null) {
-            ProgressListener progress = step.apply("warm-up");
-            settling.warmedUp(
-                    new WarmUp(scenario, seeds.at(0), options.machinery(null), WarmUp.LONGEST).execute(progress));
+            settling.warmedUp(warmUp(log.thresholds(), step.apply("warm-up")));
         }
         while (results.size() < seeds.count()) {
             long seed = seeds.at(results.size());
@@ -159,33 +154,29 @@ final class RealCellRunner {
     private Attempt execute(long seed, Thresholds bounds, ProgressListener progress) {
         // the garbage of earlier runs would inflate the first pauses
         HeapUse.collected();
-        Path directory = options.directory == null ? null : newDirectory(options.directory);
-        try {
-            Disks disks = directory == null ? null : RealArtifact.files(directory, scenario.protocol(), seed);
-            RealRun run = procedure.prepare(seed, () -> options.machinery(disks));
+        return withMachinery(seed, machinery -> {
+            RealRun run = procedure.prepare(seed, () -> machinery);
             WindowWatch windows = bounds.watch(run, alert -> print(alert.text()));
             return new Attempt(run.executeQuietly(progress), windows);
-        } finally {
-            if (directory != null) {
-                delete(directory);
-            }
-        }
+        });
     }
 
-    private static Path newDirectory(Path parent) {
-        try {
-            return Files.createTempDirectory(
-                    Files.isDirectory(parent) ? parent : Files.createDirectories(parent), "lockstep-");
-        } catch (IOException e) {
-            throw new IllegalArgumentException("withFiles=" + parent + " must be a writable directory: " + e, e);
-        }
+    private WarmUp.Outcome warmUp(Thresholds bounds, ProgressListener progress) {
+        return withMachinery(seeds.at(0), machinery -> {
+            WarmUp warmUp = new WarmUp(scenario, seeds.at(0), machinery, WarmUp.LONGEST);
+            var unused = bounds.watch(warmUp.run(), alert -> {});
+            WarmUp.Outcome outcome = warmUp.execute(progress);
+            warmUp.warning().ifPresent(this::print);
+            return outcome;
+        });
     }
 
-    private static void delete(Path directory) {
-        try {
-            MoreFiles.deleteRecursively(directory, RecursiveDeleteOption.ALLOW_INSECURE);
-        } catch (IOException e) {
-            System.err.println("lockstep: cannot delete " + directory + ": " + e);
+    private <T> T withMachinery(long seed, Function<Machinery, T> run) {
+        if (options.directory == null) {
+            return run.apply(options.machinery(null));
+        }
+        try (ScratchDirectory directory = ScratchDirectory.in(FILES, options.directory)) {
+            return run.apply(options.machinery(RealArtifact.files(directory.path(), scenario.protocol(), seed)));
         }
     }
 

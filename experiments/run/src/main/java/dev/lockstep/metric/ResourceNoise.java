@@ -32,6 +32,8 @@ public record ResourceNoise(double relative, double absolute, double batching) {
             0.35);
 
     private static final Map<String, ResourceNoise> LEVELS = Map.of(
+            // a log may have just been compacted
+            ResourceValues.HEAP_PER_REPLICA, new ResourceNoise(0.25, 4, 1),
             // includes loaded classes and the state of the checks
             ResourceValues.LIVE_HEAP, new ResourceNoise(0.25, 16, 1),
             // a run may or may not have a collection

@@ -106,6 +106,9 @@ public final class CalibrateCommand extends Subcommand {
             description = "A directory on the disk whose fsync latency is measured. Default: the working directory.")
     private Path storage = Path.of(".");
 
+    @Option(names = "--no-payloads", description = "Give values no bytes, to predict runs that have this option.")
+    private boolean omitsPayloads;
+
     @Mixin
     private final TransportOption transport = new TransportOption();
 
@@ -185,7 +188,7 @@ public final class CalibrateCommand extends Subcommand {
     }
 
     private void fit() {
-        for (String option : List.of("--stage", "--storage", "--transport")) {
+        for (String option : List.of("--stage", "--storage", "--transport", "--no-payloads")) {
             if (session.command().commandLine().getParseResult().hasMatchedOption(option)) {
                 throw new InvalidInputException(
                         option + " must not be set with --measurements: it applies to measuring this machine");
@@ -216,7 +219,8 @@ public final class CalibrateCommand extends Subcommand {
         }
         Calibrator calibrator = new Calibrator(
                 base,
-                () -> new Machinery(Threads.perReplica(), transport.create(session.err()), null, null),
+                () -> new Machinery(Threads.perReplica(), transport.create(session.err()), null, null)
+                        .withPayloads(!omitsPayloads),
                 stageTime(),
                 this::printStep);
         session.onInterrupt(calibrator::stop);

@@ -60,10 +60,10 @@ public final class PredictCommand extends Subcommand implements RealSession.Rend
         Scenario scenario = options.scenario(session);
         Scenario unchecked =
                 scenario.toBuilder().checks(scenario.checks().withoutAny()).build();
-        return RealSession.run(session, options, unchecked, calibrated(scenario), null, this);
+        return RealSession.run(session, options, unchecked, calibrated(scenario, unchecked), null, this);
     }
 
-    private Scenario calibrated(Scenario scenario) {
+    private Scenario calibrated(Scenario scenario, Scenario onThreads) {
         String protocol = scenario.protocol();
         if (costs == null && FittedCosts.of(scenario).isPresent()) {
             throw new InvalidInputException(
@@ -87,11 +87,10 @@ public final class PredictCommand extends Subcommand implements RealSession.Rend
             throw new InvalidInputException(
                     file + " is a cost model for " + calibration.protocol() + ", but must be one for " + protocol);
         }
-        if (!calibration
-                .machinery()
-                .equals(options.machinery.forWarmUp(session.err()).toString())) {
-            session.err().println(file + " does not match this run: it was measured with " + calibration.machinery());
-        }
+        calibration
+                .mismatch(options.machinery.withoutFiles(session.err()), onThreads)
+                .ifPresent(measured ->
+                        session.err().println(file + " does not match this run: it was measured with " + measured));
         if (calibration.isDisturbed()) {
             session.err().println(file + " was measured while other processes were busy");
         }

@@ -32,10 +32,12 @@ import dev.lockstep.scenario.WarmUp;
 import dev.lockstep.sweep.JitSettling;
 import dev.lockstep.sweep.RealCell;
 import dev.lockstep.sweep.RealProcedure;
+import dev.lockstep.sweep.ScratchDirectory;
 import dev.lockstep.threshold.Thresholds;
 import dev.lockstep.threshold.WindowWatch;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -68,7 +70,7 @@ final class RealSession {
 
     // each is cleared when it ends, so that the heap never holds two runs
     private volatile @Nullable RealRun run;
-    private volatile @Nullable WarmUp pendingWarmUp;
+    private volatile @Nullable WarmUp activeWarmUp;
 
     private record Attempt(RealResult result, WindowWatch windows, Exports.Capture capture) {}
 
@@ -134,18 +136,11 @@ final class RealSession {
         } catch (IllegalArgumentException e) {
             throw new InvalidInputException(String.valueOf(e.getMessage()), e);
         }
-        pendingWarmUp = options.times.warmsUpBefore() && !hasProcesses
-                ? new WarmUp(
-                        onThreads,
-                        seed,
-                        options.machinery.forWarmUp(session.err()),
-                        WarmUp.LONGEST,
-                        options.watch.instruments())
-                : null;
     }
 
     private RealRun prepare() {
-        return procedure.prepare(seed, () -> options.machinery.forRun(onThreads, seed, session.err()));
+        return procedure.prepare(
+                seed, () -> options.machinery.create(onThreads, seed, options.machinery.storage(), session.err()));
     }
 
     private int run(@Nullable MetricsServer metrics, Renderer renderer) {
@@ -195,7 +190,7 @@ final class RealSession {
     }
 
     private void stop() {
-        Optional.ofNullable(pendingWarmUp).ifPresent(WarmUp::stop);
+        Optional.ofNullable(activeWarmUp).ifPresent(WarmUp::stop);
         Optional.ofNullable(run).ifPresent(RealRun::stop);
     }
 
@@ -205,9 +200,8 @@ final class RealSession {
      */
     private @Nullable Comparison compare(@Nullable MetricsServer metrics) {
         try {
-            if (pendingWarmUp != null) {
-                warmUp(pendingWarmUp);
-                pendingWarmUp = null;
+            if (options.times.warmsUpBefore() && !hasProcesses) {
+                warmUp();
             }
             if (session.isInterrupted()) {
                 session.err().println("interrupted: the real-thread run had not started");
@@ -239,12 +233,38 @@ final class RealSession {
         }
     }
 
-    private void warmUp(WarmUp pendingWarmUp) {
+    /** Runs the code of the measurement, and discards its files, alerts and exported data. */
+    private void warmUp() {
+        Path storage = options.machinery.storage();
+        WarmUp warmUp;
         WarmUp.Outcome outcome;
-        try (ConsoleProgress progress = session.progress("warming up", ConsoleProgress.Unit.TIME)) {
-            outcome = pendingWarmUp.execute(progress);
+        try (ScratchDirectory files = storage == null ? null : ScratchDirectory.in("--storage ", storage);
+                ConsoleProgress progress = session.progress("warming up", ConsoleProgress.Unit.TIME)) {
+            warmUp = prepareWarmUp(files == null ? null : files.path());
+            activeWarmUp = warmUp;
+            if (session.isInterrupted()) {
+                stop();
+            }
+            outcome = warmUp.execute(progress);
+        } catch (IllegalArgumentException e) {
+            throw new InvalidInputException(String.valueOf(e.getMessage()), e);
+        } finally {
+            activeWarmUp = null;
         }
+        warmUp.warning().ifPresent(session.err()::println);
         settling.warmedUp(outcome);
+    }
+
+    private WarmUp prepareWarmUp(@Nullable Path directory) {
+        WarmUp warmUp = new WarmUp(
+                onThreads,
+                seed,
+                options.machinery.create(onThreads, seed, directory, session.err()),
+                WarmUp.LONGEST,
+                options.watch.instruments());
+        var unusedCapture = exports.attach(Map.of(), onThreads, warmUp.run()::record);
+        var unusedWindows = bounds.watch(warmUp.run(), alert -> {});
+        return warmUp;
     }
 
     /** Executes the run, and repeats it while the compiler is still busy. */
