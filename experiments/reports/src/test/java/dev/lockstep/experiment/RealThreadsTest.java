@@ -169,7 +169,7 @@ class RealThreadsTest {
         RealThreadsResult result = resultOf(new Comparison(real, run.virtual()));
 
         assertThat(StudyResult.text(result::printSummary))
-                .containsPattern("CPU per replica \\(us/op\\) {8}\\d.*\\Rallocation per replica \\(B/op\\) {2}\\d")
+                .containsPattern("CPU per replica \\(us/op\\) {12}\\d.*\\Rallocation per replica \\(B/op\\) {6}\\d")
                 .containsPattern("caveat +invalid, coarse timer");
         assertThat(StudyResult.text(result::print))
                 .contains("too coarse in 1 run: each may last up to 16 ms longer")

@@ -116,7 +116,7 @@ class RealResourcesTest {
         assertThat(lines.subList(0, 2)).contains("MEMORY LEAKS: the live heap grows by 80.0 MiB per minute");
         assertThat(String.join("\n", lines))
                 .containsSubsequence(
-                        "\nCPU ", "\nallocation ", "\nlive heap ", "\nheap trend ", "\nGC pauses ", "\nthread count ");
+                        "\nCPU ", "\nallocation ", "\nlive heap ", "\nleak rate ", "\nGC pauses ", "\nthread count ");
     }
 
     @Test

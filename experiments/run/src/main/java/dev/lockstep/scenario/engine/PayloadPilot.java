@@ -59,7 +59,7 @@ final class PayloadPilot {
     /** Returns whether the run is the same if nodes and checks receive copies, as they would on real threads. */
     boolean repeatsWithCopies() {
         ValueCopier copier = new ValueCopier(value -> value.withPayload(null));
-        return ending.equals(simulate(node -> new CopyingNode(node, copier), simulation -> {
+        return ending.equals(simulate(node -> new CopyingNode(node, copier, scenario.nodes()), simulation -> {
             int left = steps;
             while (left > 0 && step(simulation)) {
                 left--;
@@ -125,11 +125,13 @@ final class PayloadPilot {
         peakBytes = Math.max(peakBytes, bytes * scenario.nodes() / sampled);
     }
 
-    private final class CopyingNode extends ForwardingContext implements NodeWrapper {
+    private static final class CopyingNode extends ForwardingContext implements NodeWrapper {
         private final Node node;
         private final ValueCopier copier;
+        private final int replicas;
 
-        CopyingNode(Node node, ValueCopier copier) {
+        CopyingNode(Node node, ValueCopier copier, int replicas) {
+            this.replicas = replicas;
             this.node = node;
             this.copier = copier;
         }
@@ -148,7 +150,7 @@ final class PayloadPilot {
         @Override
         public void receive(NodeContext context, int from, Message message) {
             use(context);
-            boolean isCopied = id() < scenario.nodes() && from != id();
+            boolean isCopied = id() < replicas && from != id();
             node.receive(this, from, isCopied ? copier.copy(message) : message);
         }
 

@@ -36,6 +36,8 @@ class ValueCopierTest {
             ImmutableMap<String, Value> map,
             ArrayDeque<Value> queue) {}
 
+    record Signed<T>(T content) {}
+
     static final class Mutable {
         Value value = VALUE;
 
@@ -61,6 +63,7 @@ class ValueCopierTest {
                 descending,
                 new TreeMap<>(descending),
                 new Mutable(),
+                new Signed<>(List.of(new Signed<>(VALUE))),
                 new Declared(
                         ImmutableList.of(VALUE),
                         ImmutableSet.of(VALUE),
