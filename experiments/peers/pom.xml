@@ -13,12 +13,13 @@
 
   <artifactId>peers</artifactId>
   <name>Lockstep peer benchmark</name>
-  <description>Compares the CPU cost of simulating Raft with Kafka's simulation and a lower bound. Built only with the bench profile.</description>
+  <description>Compares the CPU cost of simulating Raft with Kafka's simulation and a lower bound, and a replica's memory with MicroRaft. Built only with the bench profile.</description>
 
   <properties>
     <laws.phase>none</laws.phase>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <microraft.version>0.9</microraft.version>
     <!-- full or quick -->
     <bench.mode>full</bench.mode>
     <!-- For every side. The JIT compiler keeps its defaults, because the launcher's settings are tuned for Lockstep. -->
@@ -29,6 +30,22 @@
     <dependency>
       <groupId>dev.lockstep</groupId>
       <artifactId>scenarios</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.esotericsoftware.kryo</groupId>
+      <artifactId>kryo5</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.microraft</groupId>
+      <artifactId>microraft</artifactId>
+      <version>${microraft.version}</version>
+      <!-- It needs only SLF4J, which the profile adds. -->
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
   </dependencies>
 
@@ -45,6 +62,16 @@
               <executable>${java.home}/bin/java</executable>
               <classpathScope>test</classpathScope>
               <commandlineArgs>${bench.jvm} -Dslf4j.internal.verbosity=ERROR -cp %classpath dev.lockstep.peers.PeerBenchmark ${bench.mode}</commandlineArgs>
+            </configuration>
+          </execution>
+          <execution>
+            <id>memory</id>
+            <configuration>
+              <skip>false</skip>
+              <executable>${java.home}/bin/java</executable>
+              <classpathScope>test</classpathScope>
+              <!-- With these options, a full collection leaves no garbage. -->
+              <commandlineArgs>-XX:+UseSerialGC -XX:MarkSweepDeadRatio=0 -Xmx1g -Dslf4j.internal.verbosity=ERROR -cp %classpath dev.lockstep.peers.MemoryBenchmark</commandlineArgs>
             </configuration>
           </execution>
         </executions>
