@@ -126,6 +126,15 @@ class RealThreadsTest {
                 .hasMessageContaining("has no valid metrics");
     }
 
+    @Tag("full")
+    @Test
+    void aViolationInTheWarmUpIsAWarningAndTheMeasuredRunDecides() {
+        RealThreadsResult result = BASE.vary("options.breakAfter", 1).runOnThreads();
+
+        assertThat(errors).contains("the warm-up run failed");
+        assertThat(result.status()).isEqualTo(CheckStatus.FAILED);
+    }
+
     @Test
     void aCrossedThresholdIsReported() {
         Experiment experiment = BASE.threshold(ResourceValues.LIVE_HEAP + "<0.001");
