@@ -16,6 +16,15 @@ import java.util.Optional;
 /**
  * Compares the throughput of an open loop with its arrivals in the measurement window. Success does not show overload, because a
  * backlog may drain after the load, or still be in flight when a short run ends.
+ *
+ * <p>The backlog may grow by 2 % of the arrivals, or by the noise in the number of requests in flight. That is 1 + b +
+ * 3√(2n), where n requests arrive during the median latency, and b during the lowest latency (at most 5 % of all
+ * arrivals). At 500 op/s with a constant latency of 100 ms, both are 50, and the noise is 81 requests.
+ *
+ * <p>If the window opens before the first responses to the load can arrive, the backlog grows at first even without
+ * overload. Provided that it levels off in the first half of the window, it may grow by 10 % of the arrivals, or by the
+ * requests that arrive in twice the lowest latency, if those are more. At 100 op/s with a latency of 2 s, that allows
+ * at least 400 requests.
  */
 @Internal
 public final class OfferedLoad {

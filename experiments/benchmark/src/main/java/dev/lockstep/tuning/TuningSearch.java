@@ -16,6 +16,10 @@ import org.jspecify.annotations.Nullable;
  * The steps of a search: a known setting, the proposals of a first phase, and then a coordinate search. For each parameter, that tries distant values first and then closer ones,
  * continuing from every accepted value. It cycles through the parameters until none yields a gain, and never evaluates
  * a setting twice. The steps are deterministic unless the search is stopped.
+ *
+ * <p>After the first phase, each changed parameter returns to its original value if it hardly contributes. That is so
+ * if the objective then worsens by at most a fifth of {@code --gain} (1 % by default), or by at most {@code --gain} (5
+ * %) without statistical significance.
  */
 final class TuningSearch {
 

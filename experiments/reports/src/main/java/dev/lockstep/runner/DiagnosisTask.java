@@ -39,7 +39,15 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Observes a scenario, and then compares it with a remedy for each possible bottleneck. */
+/**
+ * Observes a scenario, and then compares it with a remedy for each possible bottleneck.
+ *
+ * <p>If the scenario allows short runs and there are several remedies, they are compared with the unchanged scenario in
+ * runs that serve 50,000 requests over all seeds: 10 s after the start-up for five seeds at 1,000 op/s. As in a
+ * capacity search, runs of the full length must confirm them: all seeds of the unchanged scenario, and the first seed
+ * of each remedy that is named above the table. They must pass their checks, serve as well, and agree on the objective
+ * within 2 %. Otherwise, or if the short runs are undecided, all remedies run at the full length.
+ */
 public final class DiagnosisTask implements StudyTask {
 
     private final Scenario scenario;
