@@ -14,9 +14,10 @@ public final class DeferredStaleReads implements Measure {
     private final StaleReads measure;
 
     /** Null once the measure has read it, which is during the run if the file is full. */
-    private @Nullable HistoryFile file = new HistoryFile();
+    private @Nullable HistoryFile file;
 
-    public DeferredStaleReads(InitialRecords records) {
+    public DeferredStaleReads(InitialRecords records, HistoryFile file) {
+        this.file = file;
         this.measure = StaleReads.inRealTime(records);
     }
 

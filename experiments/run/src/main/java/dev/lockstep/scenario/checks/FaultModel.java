@@ -323,7 +323,7 @@ public final class FaultModel {
      * Returns the highest offered load in operations per second. It is zero for closed loops, which slow down with the
      * system, and for traces, which are never generated.
      */
-    private static double peakRate(Workload workload) {
+    public static double peakRate(Workload workload) {
         if (workload instanceof Renewals renewals && renewals.load() != null) {
             return peakRate(renewals.load());
         }

@@ -13,9 +13,13 @@ import dev.lockstep.protocol.KeyValueOperation;
 import dev.lockstep.protocol.Operation;
 import dev.lockstep.protocol.Outcome;
 import dev.lockstep.protocol.Value;
+import java.nio.file.Path;
 import java.util.function.LongPredicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DeferredLinearizabilityTest {
 
@@ -51,14 +55,16 @@ class DeferredLinearizabilityTest {
         }
     }
 
-    private final DeferredLinearizability check = new DeferredLinearizability(
+    private final Order order = new Order();
+    private DeferredLinearizability check = new DeferredLinearizability(
             new Cluster(3, 1),
+            HistoryFile.ifSpaceFor(0).orElseThrow(),
             writes -> (time, node, event) -> {
                 if (event instanceof Applied applied) {
                     writes.accept(applied.write());
                 }
             },
-            new Order());
+            order);
     private long nanos;
     private long nextId;
 
@@ -94,6 +100,42 @@ class DeferredLinearizabilityTest {
     @Tag("full")
     void aCorrectHistoryPassesAlthoughItsProofFailsAfterSeveralBatches() {
         passesWithReorderedDeletesAfter(7_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aPlugInsOrderLeavesTheHeapAndStillDecides(boolean isStale) {
+        decidesWithoutProofAfter(220, isStale);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    @Tag("full")
+    void aPlugInsOrderDecidesAfterSeveralBatches(boolean isStale) {
+        decidesWithoutProofAfter(7_000, isStale);
+    }
+
+    private void decidesWithoutProofAfter(int count, boolean isStale) {
+        check = new DeferredLinearizability(
+                new Cluster(3, 1), HistoryFile.ifSpaceFor(0).orElseThrow(), null, order);
+        rounds(count);
+        assertThat(order.requests.size()).isLessThan(4_200);
+        if (isStale) {
+            read(0);
+            assertViolation();
+        } else {
+            passesWithReorderedDeletesAfter(0);
+        }
+    }
+
+    @Test
+    void aStaleReadIsFoundIfTheFileCannotBeWritten(@TempDir Path directory) {
+        HistoryFile file = new HistoryFile(directory.resolve("missing"));
+        check = new DeferredLinearizability(new Cluster(3, 1), file, null, order);
+        rounds(50);
+        read(0);
+        assertThat(file.lacksSpace()).isTrue();
+        assertViolation();
     }
 
     private void passesWithReorderedDeletesAfter(int count) {
