@@ -61,7 +61,7 @@ class ScorecardFieldsTest {
 
         assertThat(Scenario.class.getRecordComponents())
                 .extracting(RecordComponent::getName)
-                .as("see 'Add a scenario field' in CONTRIBUTING.md")
+                .as("see docs/internals/extending.md#add-a-scenario-field")
                 .containsExactlyInAnyOrderElementsOf(decided);
     }
 

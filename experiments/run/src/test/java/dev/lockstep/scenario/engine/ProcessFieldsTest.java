@@ -66,7 +66,7 @@ class ProcessFieldsTest {
                                 fields("checks.", Checks.class),
                                 fields("overrides.", NodeOverride.class))
                         .flatMap(List::stream))
-                .as("see 'Add a scenario field' in CONTRIBUTING.md")
+                .as("see docs/internals/extending.md#add-a-scenario-field")
                 .containsExactlyInAnyOrderElementsOf(decided);
     }
 
