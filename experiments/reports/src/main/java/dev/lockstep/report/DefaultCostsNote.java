@@ -10,7 +10,8 @@ import java.util.stream.Stream;
 final class DefaultCostsNote {
 
     /** The figures are from validation-capacity.md, and the sizing guide quotes this. With its prefix, it must fit one line of the scorecard. */
-    static final String TEXT = "default costs typically gave 6.7 times the throughput of real etcd, at worst 38; see calibrate";
+    static final String TEXT =
+            "default costs typically gave 6.7 times the throughput of real etcd, at worst 38; see calibrate";
 
     private DefaultCostsNote() {}
 

@@ -34,7 +34,8 @@ class ScorecardTest {
     @Test
     void allChecksPassAndEachProtocolHasItsSmallestCluster() {
         assertThat(RESULT.assertPassed().toString())
-                .containsOnlyOnce("[2] default costs typically gave 6.7 times the throughput of real etcd, at worst 38; see calibrate")
+                .containsOnlyOnce(
+                        "[2] default costs typically gave 6.7 times the throughput of real etcd, at worst 38; see calibrate")
                 .containsPattern("rejects forged values +no +yes +no")
                 .containsPattern("3 \\(1, 0\\) +4 \\(1, 1\\) +2 \\(1, 0\\)");
     }
