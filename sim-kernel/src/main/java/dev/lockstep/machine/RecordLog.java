@@ -56,6 +56,11 @@ final class RecordLog {
         return recordAt(head + (int) (position - first));
     }
 
+    int sizeBytes(long position) {
+        requireWithin(position, endPosition() - 1);
+        return sizeAt(head + (int) (position - first));
+    }
+
     long sizeBytes() {
         return IntStream.range(head, head + count).mapToLong(this::sizeAt).sum();
     }

@@ -1,5 +1,6 @@
 package dev.lockstep.realtime;
 
+import dev.lockstep.node.Internal;
 import dev.lockstep.node.Storage;
 import java.util.List;
 
@@ -33,6 +34,20 @@ public sealed interface DiskWrite {
         @Override
         public void applyTo(Storage storage) {
             storage.append(logRecord, 0);
+        }
+    }
+
+    /** A {@link Put} or an {@link Append} with its modeled size, to which a later rewrite is padded. */
+    @Internal
+    record Sized(DiskWrite write, long sizeBytes) implements DiskWrite {
+
+        @Override
+        public void applyTo(Storage storage) {
+            if (write instanceof Put put) {
+                storage.put(put.cell, put.value, sizeBytes);
+            } else {
+                storage.append(((Append) write).logRecord, (int) sizeBytes);
+            }
         }
     }
 

@@ -10,10 +10,26 @@ import org.jspecify.annotations.Nullable;
 /** The inbox of a node. Any thread may add to it, and only the thread that currently runs the node takes from it. */
 final class Inbox {
 
+    /** The bound on the unread messages from a transport that encodes them. */
+    static final int WINDOW_BYTES = 16 << 20;
+
+    /** The objects of a queued message take about this much heap in addition to its content. */
+    static final int OVERHEAD_BYTES = 128;
+
+    /** What became of an offered message. */
+    enum Admission {
+        ACCEPTED,
+        /** This or an older message was dropped. */
+        FULL_INBOX,
+        FULL_WINDOW,
+        RECEIVER_DOWN
+    }
+
     private final int node;
     private final int limit;
     private final FullInbox whenFull;
     private final Deque<InboxItem> items = new ArrayDeque<>();
+    private long windowBytes;
 
     Inbox(int node, int limit, FullInbox whenFull) {
         this.node = node;
@@ -26,18 +42,17 @@ final class Inbox {
         items.add(item);
     }
 
-    /**
-     * Adds a message from another node. Returns false if the inbox was full, so that this or an older message was
-     * dropped.
-     */
-    synchronized boolean offer(InboxItem.Envelope envelope) {
+    /** Adds a message from another node. Any room in the window admits it, so that it may be larger than the window. */
+    synchronized Admission offer(InboxItem.Envelope envelope) {
+        if (windowBytes >= WINDOW_BYTES) {
+            return Admission.FULL_WINDOW;
+        }
         boolean hasRoom = items.size() < limit;
         if (hasRoom || (whenFull == FullInbox.DROP_OLDEST && dropOldest())) {
             items.add(envelope);
-        } else {
-            envelope.release().run();
+            windowBytes += envelope.windowBytes();
         }
-        return hasRoom;
+        return hasRoom ? Admission.ACCEPTED : Admission.FULL_INBOX;
     }
 
     /**
@@ -47,7 +62,7 @@ final class Inbox {
     synchronized @Nullable InboxItem takeAfter(Queue<Runnable> commands) {
         InboxItem item = commands.isEmpty() ? items.poll() : null;
         if (item instanceof InboxItem.Envelope envelope) {
-            envelope.release().run();
+            windowBytes -= envelope.windowBytes();
         }
         return item;
     }
@@ -62,7 +77,7 @@ final class Inbox {
                     && envelope.from() != node
                     && envelope.from() != NodeContext.ENVIRONMENT) {
                 item.remove();
-                envelope.release().run();
+                windowBytes -= envelope.windowBytes();
                 return true;
             }
         }

@@ -11,14 +11,11 @@ sealed interface InboxItem {
      */
     int incarnation();
 
-    /** A message with its sender. */
-    record Envelope(int from, Message message, int incarnation, Runnable release) implements InboxItem {
-
-        /** The release action for a message that occupies no transport buffer. */
-        static final Runnable UNBUFFERED = () -> {};
+    /** A message with its sender, and the bytes that it occupies in the receive window. */
+    record Envelope(int from, Message message, int incarnation, int windowBytes) implements InboxItem {
 
         Envelope(int from, Message message, int incarnation) {
-            this(from, message, incarnation, UNBUFFERED);
+            this(from, message, incarnation, 0);
         }
     }
 

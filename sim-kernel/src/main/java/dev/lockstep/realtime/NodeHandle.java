@@ -1,11 +1,9 @@
 package dev.lockstep.realtime;
 
 import dev.lockstep.host.DiskFate;
-import dev.lockstep.host.DropReason;
 import dev.lockstep.node.CpuWork;
 import dev.lockstep.node.Message;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The coordinator's view of a node. It holds the intended state, which the node's actor reaches slightly later, between
@@ -84,18 +82,12 @@ final class NodeHandle {
         }
     }
 
-    /**
-     * Adds a message from another node to the inbox. Returns the reason if a message was dropped, and otherwise null.
-     * Thread-safe.
-     */
-    @Nullable
-    DropReason deliver(int from, Message message, Runnable release) {
+    /** Adds a message from another node to the inbox. Thread-safe. */
+    Inbox.Admission deliver(int from, Message message, int windowBytes) {
         int current = liveIncarnation();
-        if (current == DOWN) {
-            release.run();
-            return DropReason.RECEIVER_DOWN;
-        }
-        return actor.offer(new InboxItem.Envelope(from, message, current, release)) ? null : DropReason.QUEUE_FULL;
+        return current == DOWN
+                ? Inbox.Admission.RECEIVER_DOWN
+                : actor.offer(new InboxItem.Envelope(from, message, current, windowBytes));
     }
 
     /** Adds a message to the inbox regardless of its capacity, and returns whether the node is up. Thread-safe. */

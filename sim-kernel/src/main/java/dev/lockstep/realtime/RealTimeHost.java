@@ -184,6 +184,18 @@ public final class RealTimeHost implements Host, AutoCloseable {
         return router.trafficSnapshot();
     }
 
+    /** Returns how many of the messages dropped as {@code QUEUE_FULL} met a full receive window. */
+    @Internal
+    public long windowDrops() {
+        return router.drops(Inbox.Admission.FULL_WINDOW);
+    }
+
+    /** Returns how many of them met an inbox at its limit. */
+    @Internal
+    public long inboxDrops() {
+        return router.drops(Inbox.Admission.FULL_INBOX);
+    }
+
     /**
      * Returns the record of all events so far.
      *

@@ -27,13 +27,24 @@ class InboxTest {
         Inbox inbox = new Inbox(SELF, 4, policy);
         inbox.add(from(SELF));
         inbox.add(from(NodeContext.ENVIRONMENT));
-        assertThat(Stream.of(1, 2, 3, 4).map(sender -> inbox.offer(from(sender))))
+        assertThat(Stream.of(1, 2, 3, 4).map(sender -> inbox.offer(from(sender)) == Inbox.Admission.ACCEPTED))
                 .containsExactly(true, true, false, false);
         List<Integer> senders = new ArrayList<>();
         while (inbox.takeAfter(new ArrayDeque<>()) instanceof InboxItem.Envelope letter) {
             senders.add(letter.from());
         }
         return senders;
+    }
+
+    @Test
+    void aFullWindowRejectsMessagesUntilOneIsRead() {
+        Inbox inbox = new Inbox(SELF, Integer.MAX_VALUE, FullInbox.DROP_OLDEST);
+        InboxItem.Envelope large = new InboxItem.Envelope(1, () -> 0, 0, 2 * Inbox.WINDOW_BYTES);
+
+        assertThat(inbox.offer(large)).isEqualTo(Inbox.Admission.ACCEPTED);
+        assertThat(inbox.offer(large)).isEqualTo(Inbox.Admission.FULL_WINDOW);
+        inbox.takeAfter(new ArrayDeque<>());
+        assertThat(inbox.offer(large)).isEqualTo(Inbox.Admission.ACCEPTED);
     }
 
     private static InboxItem.Envelope from(int sender) {

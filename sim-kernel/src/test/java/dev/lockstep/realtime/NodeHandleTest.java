@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.host.DiskModel;
-import dev.lockstep.host.DropReason;
 import dev.lockstep.kernel.Probe;
 import dev.lockstep.kernel.Probe.Text;
 import dev.lockstep.node.Message;
@@ -45,7 +44,7 @@ class NodeHandleTest {
         handle.crash(DiskFate.KEEP);
         turns.remove().run();
 
-        assertThat(handle.deliver(1, REPLY, () -> {})).isEqualTo(DropReason.RECEIVER_DOWN);
+        assertThat(handle.deliver(1, REPLY, 0)).isEqualTo(Inbox.Admission.RECEIVER_DOWN);
         assertThat(received).isEmpty();
     }
 
@@ -55,7 +54,7 @@ class NodeHandleTest {
         Probe node = new Probe() {
             @Override
             public void start(NodeContext context) {
-                handle.deliver(1, REPLY, () -> {});
+                handle.deliver(1, REPLY, 0);
             }
 
             @Override

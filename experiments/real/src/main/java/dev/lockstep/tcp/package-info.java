@@ -2,8 +2,8 @@
  * A transport over loopback TCP sockets for runs on real threads. The entry point is
  * {@link dev.lockstep.tcp.TcpTransport}.
  *
- * <p>A connection starts with a {@code Handshake}, followed by frames. A frame contains its length, the sender, the
- * receiver, the arrival time, and the message as serialized by {@link dev.lockstep.coding.ObjectCoder}.
+ * <p>A connection starts with a {@code Handshake}, followed by frames. A frame contains a header, the message as
+ * serialized by {@link dev.lockstep.coding.ObjectCoder}, and padding up to its modeled size.
  *
  * <p>Its types are internal.
  */

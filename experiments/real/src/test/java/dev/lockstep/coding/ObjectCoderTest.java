@@ -80,6 +80,6 @@ class ObjectCoderTest {
     void whatIsMoreThanItsFieldsIsRefusedByName() {
         assertThatThrownBy(() -> writer.write(new Asking(() -> "what?")))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageStartingWith("Asking cannot be serialized: it contains a function");
+                .hasMessageContaining("Asking cannot be serialized: it contains a function");
     }
 }

@@ -3,6 +3,8 @@ package dev.lockstep.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.io.Resources;
 import dev.lockstep.realtime.DiskWrite;
 import dev.lockstep.realtime.DiskWrite.Append;
 import dev.lockstep.realtime.DiskWrite.Put;
@@ -12,6 +14,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -145,6 +148,47 @@ class FileDisksTest {
         Files.writeString(file, "dear diary");
         assertThatThrownBy(() -> kept(2))
                 .hasMessageEndingWith("node-0.log is not a storage file that this version can read");
+    }
+
+    private void useFile(String resource) throws IOException {
+        Files.write(file, Resources.toByteArray(Resources.getResource(FileDisksTest.class, resource)));
+    }
+
+    @Test
+    void theCollectionsInAFileOfFormat2AreReadAndCanBeWrittenAgain() throws IOException {
+        useFile("collections-format-2.bin");
+        try (FileDisks disks = FileDisks.in(folder, OWNER, 2)) {
+            Disk disk = disks.open(0, FAILED);
+            disk.write(new Replace(disk.kept()));
+        }
+        List<Object> read =
+                kept(3).stream().map(write -> ((Append) write).logRecord()).toList();
+
+        assertThat(read)
+                .hasToString(
+                        "[[1, 2, 3], [2, 1], {a=1}, [b, a], [1, 2], {2=b, 1=a}, [a, B, c], [1 x 2], {1=2}, {1={2=3}}, [1..2]]");
+        assertThat(read.get(5)).isInstanceOf(ImmutableSortedMap.class);
+    }
+
+    @Test
+    void aMultimapInAFileOfFormat2IsRejectedByName() throws IOException {
+        useFile("multimap-format-2.bin");
+
+        assertThatThrownBy(() -> kept(2))
+                .hasMessageContainingAll("node-0.log", "ImmutableListMultimap without its content");
+    }
+
+    @Test
+    void anObjectThatCannotBeSerializedFailsTheDiskAndLeavesTheFile() {
+        List<Exception> failures = new ArrayList<>();
+        try (FileDisks disks = FileDisks.in(folder, OWNER, 2)) {
+            Disk disk = disks.open(0, failures::add);
+            disk.write(new Replace(disk.kept()));
+            disk.write(new Append(new Thread()));
+        }
+
+        assertThat(failures).singleElement().asString().contains("java.lang.Thread cannot be serialized");
+        assertThat(kept(3)).hasSize(3);
     }
 
     @Test

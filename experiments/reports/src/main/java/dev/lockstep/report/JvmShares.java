@@ -44,6 +44,11 @@ final class JvmShares {
                             real -> replicaCores(real).getSum(),
                             real -> replicaCores(real).getMax(),
                             JvmShares::otherCores));
+            shares.add(
+                    lines,
+                    "decoding and socket I/O for all nodes (cores): %s, counted for Lockstep",
+                    "%.3f",
+                    List.of(JvmShares::tcpCores));
             if (cells.size() > 1) {
                 // a single cell has these in its table
                 shares.add(
@@ -89,6 +94,12 @@ final class JvmShares {
             }
         }
         return cores;
+    }
+
+    private static double tcpCores(RealResult real) {
+        ResourceUse use = real.resources();
+        Long nanos = use == null || !real.ranOverTcp() ? null : use.network().cpuNanos();
+        return use == null || nanos == null ? Double.NaN : (double) nanos / use.measuredNanos();
     }
 
     private static double otherCores(RealResult real) {

@@ -44,7 +44,8 @@ final class ResourceSummary {
     }
 
     private List<Block> costs(int replicas) {
-        String note = "mean over " + ReportNumbers.counted(replicas, "replica");
+        String note = "mean over " + ReportNumbers.counted(replicas, "replica")
+                + (real.ranOverTcp() ? ", without decoding and socket I/O" : "");
         boolean hasOperations = real.operations().succeeded() > 0;
         return row(
                 panel(
