@@ -11,6 +11,7 @@ import dev.lockstep.scenario.Disk;
 import dev.lockstep.scenario.FittedCosts;
 import dev.lockstep.scenario.Machinery;
 import dev.lockstep.scenario.MeasuredParts;
+import dev.lockstep.scenario.RealRun;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.SharedProcess;
 import dev.lockstep.scenario.syntax.FormatHeader;
@@ -80,7 +81,7 @@ public record Calibration(
     /** Returns how this was measured, if a run of the scenario would differ. Pass machinery without files. */
     @Internal
     public Optional<String> mismatch(Machinery run, Scenario scenario) {
-        boolean hasPayloads = run.payloadsOf(scenario).mode() != PayloadMode.NONE;
+        boolean hasPayloads = RealRun.payloadsOf(scenario, run).mode() != PayloadMode.NONE;
         return machinery.equals(run + (hasPayloads ? WITH_PAYLOADS : ""))
                 ? Optional.empty()
                 : Optional.of(machinery + (machinery.endsWith(WITH_PAYLOADS) ? "" : ", no payloads"));

@@ -1,6 +1,5 @@
 package dev.lockstep.calibration;
 
-import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.data.DurationText;
@@ -34,6 +33,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -184,7 +184,7 @@ public final class Calibrator {
     /** The cost of a byte is the difference between stages, so all follow the plan of the one with the largest values. */
     private void planPayloads() {
         Duration length = stageTime.plus(stageTime.dividedBy(SETTLING_PART));
-        payloads = machinery.get().payloadsOf(loaded(BUSY_CLIENTS, Iterables.getLast(VALUE_SIZES), length));
+        payloads = RealRun.payloadsOf(loaded(BUSY_CLIENTS, Collections.max(VALUE_SIZES), length), machinery.get());
         if (payloads.neededMebibytes() > 0) {
             progress.accept(
                     "WARNING: the model omits the cost of the values' bytes, because they need a heap of at least "

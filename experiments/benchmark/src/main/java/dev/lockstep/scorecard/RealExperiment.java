@@ -1,6 +1,5 @@
 package dev.lockstep.scorecard;
 
-
 import dev.lockstep.realtime.HeapUse;
 import dev.lockstep.realtime.Threads;
 import dev.lockstep.scenario.Checks;

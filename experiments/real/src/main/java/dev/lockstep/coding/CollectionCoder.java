@@ -29,6 +29,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -50,14 +51,20 @@ final class CollectionCoder extends Serializer<Object> {
     private final boolean isMap;
     private final boolean isSorted;
     private final boolean hasComparator;
+    private final boolean isFile;
     private final Serializer plain;
+    private final Map<Class<?>, Boolean> isStorable = new HashMap<>();
+
+    /** Replaces a comparator that contains a function. A run may store it, because only a later run reads the file. */
+    private record UnstoredComparator() {}
 
     /** Creates a coder for one class. The earlier formats of files have no comparators. */
-    CollectionCoder(Class<?> type, boolean storesComparators) {
+    CollectionCoder(Class<?> type, ObjectCoder.Format format) {
         super(true, true);
         isMap = is(type, Map.class);
         isSorted = is(type, SortedSet.class) || is(type, SortedMap.class) || is(type, SortedMultiset.class);
-        hasComparator = isSorted && storesComparators;
+        hasComparator = isSorted && format.isCurrent();
+        isFile = format != ObjectCoder.Format.POSITIONAL;
         plain = isMap ? new MapSerializer<>() : new CollectionSerializer<>();
     }
 
@@ -69,14 +76,22 @@ final class CollectionCoder extends Serializer<Object> {
     @Override
     public void write(Kryo kryo, Output out, @Nullable Object value) {
         if (hasComparator) {
-            kryo.writeClassAndObject(out, comparatorOf(value));
+            Comparator order = comparatorOf(value);
+            boolean isOmitted =
+                    isFile && order != null && !isStorable.computeIfAbsent(order.getClass(), type -> canEncode(order));
+            kryo.writeClassAndObject(out, isOmitted ? new UnstoredComparator() : order);
         }
         plain.write(kryo, out, value);
     }
 
     @Override
     public @Nullable Object read(Kryo kryo, Input in, Class<?> type) {
-        Comparator order = hasComparator ? (Comparator) kryo.readClassAndObject(in) : null;
+        Object stored = hasComparator ? kryo.readClassAndObject(in) : null;
+        if (stored instanceof UnstoredComparator) {
+            throw new IllegalArgumentException(
+                    "the comparator of a sorted collection contained a function, which cannot be stored; use a class or an enum");
+        }
+        Comparator order = (Comparator) stored;
         Object content = plain.read(kryo, in, isMap ? LinkedHashMap.class : ArrayList.class);
         if (content == null) {
             return null;
@@ -118,6 +133,15 @@ final class CollectionCoder extends Serializer<Object> {
             return new EnumMap(entries);
         }
         return is(type, ImmutableMap.class) ? ImmutableMap.copyOf(entries) : entries;
+    }
+
+    private static boolean canEncode(Comparator order) {
+        try {
+            new ObjectCoder().write(order);
+            return true;
+        } catch (IllegalArgumentException containsFunction) {
+            return false;
+        }
     }
 
     private static @Nullable Comparator comparatorOf(@Nullable Object sorted) {

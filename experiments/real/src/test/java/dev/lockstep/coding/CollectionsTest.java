@@ -1,6 +1,7 @@
 package dev.lockstep.coding;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.HashBasedTable;
@@ -46,6 +47,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -211,5 +213,16 @@ class CollectionsTest {
             return Optional.ofNullable(set.comparator());
         }
         return sorted instanceof SortedMap<?, ?> map ? Optional.ofNullable(map.comparator()) : "unsorted";
+    }
+
+    @Test
+    void aFileAcceptsAComparatorWithAFunctionButCannotRestoreIt() {
+        Object sorted =
+                ImmutableSortedSet.copyOf(Comparator.comparing(String::length).reversed(), List.of("a", "bb"));
+        byte[] bytes = new ObjectCoder(ObjectCoder.Format.SELF_DESCRIBING).write(sorted);
+
+        assertThatThrownBy(() -> new ObjectCoder(ObjectCoder.Format.SELF_DESCRIBING).read(bytes))
+                .hasMessageContaining("comparator of a sorted collection contained a function");
+        assertThatThrownBy(() -> new ObjectCoder().write(sorted)).hasMessageContaining("contains a function");
     }
 }

@@ -119,7 +119,7 @@ final class RealCellRunner {
      * @param step announces a step, and returns its listener
      */
     void measure(RunLog log, Function<String, ProgressListener> step) {
-        options.machinery(null).payloadsOf(scenario).warning().ifPresent(this::print);
+        RealRun.payloadsOf(scenario, options.machinery(null)).warning().ifPresent(this::print);
         JitSettling settling = new JitSettling(this::print);
         if (options.warmUp == null) {
             settling.warmedUp(warmUp(log.thresholds(), step.apply("warm-up")));

@@ -12,6 +12,7 @@ import dev.lockstep.realtime.PayloadMode;
 import dev.lockstep.realtime.ResourceSample;
 import dev.lockstep.realtime.ResourceUse;
 import dev.lockstep.realtime.Threads;
+import dev.lockstep.scenario.engine.PayloadPlanner;
 import dev.lockstep.scenario.engine.RealTimeRun;
 import dev.lockstep.scenario.syntax.TimeOverflow;
 import java.time.Duration;
@@ -190,6 +191,13 @@ public final class RealRun {
             explained.initCause(failure);
             throw explained;
         }
+    }
+
+    /** Returns the plan that a run of the scenario will follow. Deciding it may take a short simulation. */
+    @Internal
+    public static PayloadPlan payloadsOf(Scenario scenario, Machinery machinery) {
+        PayloadPlan fixed = machinery.payloads();
+        return fixed == null ? PayloadPlanner.planOf(scenario) : fixed;
     }
 
     /** Returns what to print before the run, if the bytes of its values do not fit the heap. */

@@ -28,7 +28,7 @@ public final class DeferredStaleReads implements Measure {
 
     @Override
     public boolean isDeferrable() {
-        return true;
+        return measure.isDeferrable();
     }
 
     @Override

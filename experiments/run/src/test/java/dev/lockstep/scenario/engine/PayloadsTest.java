@@ -53,9 +53,9 @@ class PayloadsTest {
     void olderRevisionsAndTheOptionTurnPayloadsOff() {
         Scenario latest = writes("protocol: raft", 1, 100, 1);
 
-        assertThat(IN_MEMORY.payloadsOf(latest).mode()).isEqualTo(PayloadMode.COPIED);
-        assertThat(IN_MEMORY.withPayloads(false).payloadsOf(latest)).isEqualTo(PayloadPlan.NONE);
-        assertThat(IN_MEMORY.payloadsOf(writes("protocol: raft, runtimeRevision: 8", 1, 100, 1)))
+        assertThat(RealRun.payloadsOf(latest, IN_MEMORY).mode()).isEqualTo(PayloadMode.COPIED);
+        assertThat(RealRun.payloadsOf(latest, IN_MEMORY.withPayloads(false))).isEqualTo(PayloadPlan.NONE);
+        assertThat(RealRun.payloadsOf(writes("protocol: raft, runtimeRevision: 8", 1, 100, 1), IN_MEMORY))
                 .isEqualTo(PayloadPlan.NONE);
     }
 
