@@ -424,7 +424,7 @@ public final class RealTimeHost implements Host, AutoCloseable {
             transport.open(handles.size(), router);
             threads.start();
             if (reader != null) {
-                reader.thread().start();
+                reader.start(meter.diskWrites()::excludeCurrentThread);
                 meter.addObserverThread(reader.thread());
             }
             meter.open();

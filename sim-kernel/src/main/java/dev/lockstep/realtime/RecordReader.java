@@ -21,11 +21,18 @@ final class RecordReader {
     private final Thread thread = new Thread(this::read, NodeThreads.PREFIX + "checks");
     private final BlockingQueue<Chunk> queue = new LinkedBlockingQueue<>();
     private final Chunk end = new Chunk();
+    private Runnable onStart = () -> {};
     private volatile @Nullable Throwable failure;
     private final AtomicLong undelivered = new AtomicLong();
 
     RecordReader(Observer observer) {
         this.observer = observer;
+    }
+
+    /** Starts the thread, which first runs the given task. */
+    void start(Runnable first) {
+        onStart = first;
+        thread.start();
     }
 
     Thread thread() {
@@ -70,6 +77,7 @@ final class RecordReader {
 
     @SuppressWarnings("ReferenceEquality") // the end marker is identified by reference
     private void read() {
+        onStart.run();
         try {
             for (Chunk chunk = queue.take(); chunk != end; chunk = queue.take()) {
                 chunk.replay(observer);

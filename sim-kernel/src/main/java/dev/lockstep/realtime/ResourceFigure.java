@@ -32,7 +32,7 @@ public enum ResourceFigure {
     RESIDENT("resident memory", Unit.MEBIBYTES),
     /** The heap allocation of all threads. */
     ALLOCATED("allocated on the heap", Unit.MEBIBYTES_PER_SECOND),
-    /** The bytes that the process wrote to disk. */
+    /** The bytes that the process wrote to disk, in whole pages, except those of its observers. */
     WRITTEN("written to disk", Unit.MEBIBYTES_PER_SECOND),
     /** The time spent in stop-the-world GC pauses. */
     PAUSED("GC pauses", Unit.MILLIS_PER_SECOND),

@@ -20,6 +20,7 @@ final class ResourceMeter {
     private final HostClock clock;
     private final Transport transport;
     private final SystemMeter system = new SystemMeter();
+    private final DiskWrites diskWrites = new DiskWrites();
     /** The coordinator thread, and any thread that runs observers for it. */
     private final List<Thread> observers = new CopyOnWriteArrayList<>();
 
@@ -69,6 +70,10 @@ final class ResourceMeter {
         replicas.add(new Replica(node, meter, workers));
     }
 
+    DiskWrites diskWrites() {
+        return diskWrites;
+    }
+
     void addObserverThread(Thread thread) {
         observers.add(thread);
     }
@@ -79,6 +84,7 @@ final class ResourceMeter {
      */
     void open() {
         addObserverThread(Thread.currentThread());
+        diskWrites.excludeCurrentThread();
         read(system);
     }
 

@@ -159,7 +159,7 @@ final class ResourceSampler implements Runnable {
         return new Totals(
                 meter.read(system),
                 events.getAsLong(),
-                procNumber("io", "write_bytes:"),
+                meter.diskWrites().totalBytes(),
                 procNumber("io", "read_bytes:"),
                 counted);
     }
@@ -208,7 +208,9 @@ final class ResourceSampler implements Runnable {
 
     private static void putDisk(Map<ResourceFigure, Double> figures, Totals before, Totals now, double seconds) {
         double per = seconds * MEBIBYTE;
-        put(figures, ResourceFigure.WRITTEN, ThreadUse.difference(now.writtenBytes, before.writtenBytes), per);
+        Long written = ThreadUse.difference(now.writtenBytes, before.writtenBytes);
+        // the counters of the threads and the process are not read at the same instant
+        put(figures, ResourceFigure.WRITTEN, written == null ? null : Math.max(0, written), per);
         put(figures, ResourceFigure.DISK_READ, ThreadUse.difference(now.readBytes, before.readBytes), per);
     }
 
