@@ -1,5 +1,6 @@
 package dev.lockstep.statemachine;
 
+import dev.lockstep.node.Payloads;
 import dev.lockstep.protocol.InitialRecords;
 import dev.lockstep.protocol.Value;
 import dev.lockstep.statemachine.PartitionNode.Branch;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * A small partition of unmodified {@link InitialRecords}, stored as their record numbers. It represents a
  * {@link Branch}, which is built when a write descends into it. Immutable.
  */
-final class ComputedPartition {
+final class ComputedPartition implements Payloads.Holder {
 
     /** Bounds the work of the first write to a partition. */
     private static final int MAX_RECORDS = 128;
@@ -45,6 +46,17 @@ final class ComputedPartition {
     /** Returns the root of a tree that is equivalent to one built by inserting each record. */
     static @Nullable Object tree(InitialRecords records) {
         return node(records, entries(records, records.numbers().toArray()), 0);
+    }
+
+    /** Returns the size of the records, which a run without payloads reports as missing from the heap. */
+    @Override
+    public int payloadBytes() {
+        return (int) Math.min(Integer.MAX_VALUE, sizeBytes);
+    }
+
+    @Override
+    public byte @Nullable [] payload() {
+        return null;
     }
 
     int count() {

@@ -30,7 +30,7 @@ final class JvmShares {
         if (shares.runs.stream().noneMatch(RealResult::ranOnProcesses)) {
             shares.add(
                     lines,
-                    "live heap (MiB): replicas %s, their modeled disks %s, Lockstep %s",
+                    "live heap (MiB): replicas %s, their storage %s, Lockstep %s",
                     "%,.1f",
                     List.of(
                             metric(ResourceValues.REPLICAS_HEAP),

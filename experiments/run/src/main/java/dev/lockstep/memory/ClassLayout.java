@@ -74,6 +74,15 @@ record ClassLayout(
         return LAYOUTS.get(type);
     }
 
+    boolean hasByteArray() {
+        for (Field field : references) {
+            if (field.getType() == byte[].class) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     static boolean isJdk(Class<?> type) {
         return type.getClassLoader() == null || type.getClassLoader().equals(ClassLoader.getPlatformClassLoader());
     }

@@ -179,7 +179,7 @@ final class ObjectGraph {
             return;
         }
         ClassLayout shape = ClassLayout.of(type);
-        boolean isHolder = object instanceof Payloads.Holder;
+        boolean isHolder = object instanceof Payloads.Holder && shape.hasByteArray();
         long bytes = layout.objectBytes(
                 shape.primitiveBytes(), shape.references().size() - (isHolder && layout.isModel() ? 1 : 0));
         if (layout.isModel() && object instanceof Value value) {

@@ -113,6 +113,22 @@ class PayloadsTest {
                         ResourceValues.PAUSED);
     }
 
+    @Tag("full")
+    @Test
+    void unmodifiedRecordsCountAsMissingInARunWithoutPayloads() {
+        RealResult result = run(Scenario.fromYaml("""
+                protocol: raft
+                runtimeRevision: 8
+                duration: 2s
+                workload: {openLoop: {rate: 1, operations: {readShare: 1, valueSize: 10kB, keys: {count: 1000}, preloaded: true}}}
+                """));
+
+        assertThat(result.caveats()).extracting(RunNote::kind).contains(RunNote.Kind.OMITTED_PAYLOADS);
+        assertThat(bytes(result, ResourceValues.HEAP_PER_REPLICA)
+                        / (1 - ResourceValues.of(result).get(ResourceValues.ABSENT)))
+                .isBetween(1e7, 1.1e7);
+    }
+
     /** Nearly every write has a new key, so each replica holds it once. A run with tiny values gives the size of all else. */
     @Tag("full")
     @ParameterizedTest
