@@ -158,7 +158,7 @@ preset:
 pbft:
   protocol: pbft
   options: {clients: {replyQuorum: 2}}
-  process: {cores: 2, wakesLate: 10us, replicaWakeUp: 1us, clients: {wakeUp: 1us, callback: 1us}, observers: {wakeUp: 1us, callback: 1us}, collector: {everyCallbacks: 500, lasts: 1ms}}
+  process: {cores: 2, wakesLate: 10us, replicaWakeUp: 1us, clients: {wakeUp: 1us, callback: 1us}, observers: {wakeUp: 1us, callback: 1us}, collector: {everyCallbacks: 500, lasts: 1ms, clientWeight: 2}}
   workload:
     phases:
       - openLoop: {rate: {burst: {base: 5, peak: 20, every: 1s, lasts: 200ms}}, stop: 3s, operations: {valueSize: {logNormal: {median: 50B, p90: 90B}}}}

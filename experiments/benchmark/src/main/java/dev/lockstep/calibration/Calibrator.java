@@ -208,6 +208,9 @@ public final class Calibrator {
     }
 
     private Stage stage(int clients, String valueSize, @Nullable LongSupplier cpuClock) {
+        // The previous stage's garbage in the old generation would keep young objects alive, and lengthen this stage's
+        // pauses.
+        System.gc();
         Duration settling = stageTime.dividedBy(SETTLING_PART);
         SortedMap<Integer, NodeProbe> probes = new TreeMap<>();
         Instruments instruments = new Instruments(

@@ -58,11 +58,31 @@ final class ProcessFit {
                 .flatMap(stage -> stage.pauses().stream())
                 .map(pause -> Rounded.duration((double) pause.toNanos()))
                 .toList();
-        double callbacks = stages.stream().mapToDouble(Stage::callbacks).sum();
-        return pauses.isEmpty()
-                ? null
-                : new SharedProcess.Collector(
-                        Math.max(1, Math.round(callbacks / pauses.size())), new DurationDistribution.Empirical(pauses));
+        if (pauses.isEmpty()) {
+            return null;
+        }
+        double weight = clientWeight();
+        double callbacks = stages.stream()
+                .mapToDouble(stage -> Stage.callbacks(stage.replicas()) + weight * Stage.callbacks(stage.clients()))
+                .sum();
+        return new SharedProcess.Collector(
+                Math.max(1, Math.round(callbacks / pauses.size())), new DurationDistribution.Empirical(pauses), weight);
+    }
+
+    /**
+     * Collections follow the allocation. A heavy load is batched, so each callback of a replica handles the values of more operations.
+     * Those bytes are proportional to the clients' callbacks instead.
+     */
+    private double clientWeight() {
+        LeastSquares fit = new LeastSquares(2);
+        for (Stage stage : stages) {
+            double bytes = stage.allocatedBytes();
+            if (bytes > 0) {
+                fit.add(new double[] {stage.callbacks() / bytes, Stage.callbacks(stage.clients()) / bytes}, 1);
+            }
+        }
+        double[] bytesPerCallback = fit.solve();
+        return bytesPerCallback[0] > 0 ? Rounded.number(1 + bytesPerCallback[1] / bytesPerCallback[0]) : 1;
     }
 
     private double[] fit(

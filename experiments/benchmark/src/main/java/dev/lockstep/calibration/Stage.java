@@ -4,6 +4,7 @@ import dev.lockstep.realtime.ResourceUse;
 import dev.lockstep.realtime.ThreadUse;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +33,15 @@ record Stage(
 
     double conductorNanos() {
         return nanos(use.conductor());
+    }
+
+    /** Returns what all threads of the run allocated, or 0 if the JVM does not report it. */
+    double allocatedBytes() {
+        return Stream.concat(
+                        use.replicas().stream().map(ResourceUse.NodeUse::use),
+                        Stream.of(use.clients(), use.conductor(), use.network()))
+                .mapToDouble(thread -> thread == null || thread.allocatedBytes() == null ? 0 : thread.allocatedBytes())
+                .sum();
     }
 
     /** Returns the number of callbacks on all nodes. */

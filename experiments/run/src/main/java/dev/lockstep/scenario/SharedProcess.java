@@ -2,6 +2,7 @@ package dev.lockstep.scenario;
 
 import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.data.Quantities;
+import dev.lockstep.node.Internal;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -59,15 +60,33 @@ public record SharedProcess(
      *
      * @param everyCallbacks the number of callbacks between two pauses
      * @param lasts the length of a pause
+     * @param clientWeight the number of callbacks for which a client's counts, because it stands for all that its operation
+     *     allocates; null for 1
      */
-    public record Collector(long everyCallbacks, DurationDistribution lasts) {
+    public record Collector(
+            long everyCallbacks,
+            DurationDistribution lasts,
+            @Nullable Double clientWeight) {
 
         /**
-         * Validates the interval.
+         * Creates a collector for which all callbacks allocate the same.
          *
          * @throws IllegalArgumentException if {@code everyCallbacks} is less than 1
          */
+        public Collector(long everyCallbacks, DurationDistribution lasts) {
+            this(everyCallbacks, lasts, null);
+        }
+
+        /**
+         * Validates the fields.
+         *
+         * @throws IllegalArgumentException if {@code everyCallbacks} is less than 1, or the weight is negative
+         */
+        @Internal
         public Collector {
+            if (clientWeight != null && !(clientWeight >= 0 && Double.isFinite(clientWeight))) {
+                throw new IllegalArgumentException("clientWeight=" + clientWeight + " must be finite and at least 0");
+            }
             if (everyCallbacks < 1) {
                 throw new IllegalArgumentException("everyCallbacks=" + everyCallbacks + " must be at least 1");
             }

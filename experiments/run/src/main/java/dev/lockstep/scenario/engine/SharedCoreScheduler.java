@@ -42,6 +42,10 @@ final class SharedCoreScheduler implements Scheduler {
     private int queuedCount;
     private int waiting;
     private long callbacks;
+
+    /** The weighted callbacks since the last GC pause. */
+    private double sinceCollection;
+
     private long unobserved;
     private boolean hasObserverWork;
     private long observersBusyUntil;
@@ -135,7 +139,12 @@ final class SharedCoreScheduler implements Scheduler {
         unobserved++;
         callbacks++;
         SharedProcess.Collector collector = process.collector();
-        if (collector != null && callbacks % collector.everyCallbacks() == 0) {
+        if (collector == null) {
+            return;
+        }
+        sinceCollection += isClientThread(worker) && collector.clientWeight() != null ? collector.clientWeight() : 1;
+        if (sinceCollection >= collector.everyCallbacks()) {
+            sinceCollection = 0;
             collectingUntil =
                     nowNanos + (long) collector.lasts().nanos().sample(Mix.key(seed, COLLECTION, callbacks, 0, 0));
         }
