@@ -14,7 +14,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Decides whether the timings of a real run are invalid, or need a note. */
+/**
+ * Decides whether the timings of a real run are invalid, or need a note.
+ *
+ * <p>Where the operating system does not report the scheduling delay, a thread sleeps for 1 ms at a time, and sums the delays
+ * that exceed the timer's resolution by over 1 ms. The run's GC pauses are subtracted, and so is the time in which it occupied
+ * all cores itself. That is estimated as the square of their utilization, or with one core as the utilization. For example, a
+ * delay in 40 % of the time leaves 15 % if the run used two of four cores. The sleeping thread's CPU time counts for the JVM,
+ * but not for the replicas.
+ */
 @Internal
 public final class TimingValidity {
 
