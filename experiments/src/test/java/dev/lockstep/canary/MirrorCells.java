@@ -1,12 +1,14 @@
 package dev.lockstep.canary;
 
 import com.google.common.collect.ImmutableList;
+import dev.lockstep.network.LinkModel;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -43,6 +45,10 @@ final class MirrorCells {
     private static final Set<EntryPoint> SEARCH_FOR_CAPACITY =
             EnumSet.of(EntryPoint.SATURATE, EntryPoint.JAVA_CAPACITY, EntryPoint.JAVA_CAPACITY_TUNING);
 
+    /** Real processes reject a link model, and the other entry points share the limits of JAVA_RUNNER. */
+    private static final Set<Environment> WITHOUT_MODEL =
+            EnumSet.range(Environment.WAN, Environment.THROTTLED_FOR_EVER);
+
     enum Environment {
         WAN("network.topology={regions: {names: [us-east-1, ap-southeast-2, sa-east-1]}}", "network.loss=0.02"),
         OVERLOAD(
@@ -58,7 +64,9 @@ final class MirrorCells {
         CLIENT_ISOLATED("faults=[{isolate: {node: 5, at: 3s}}]"),
         TOO_SHORT_FOR_AN_ELECTION("duration=100ms", "workload={openLoop: {rate: 200, start: 0s}}"),
         THROTTLED("faults=[{degrade: {at: 3s, lasts: 5s, bandwidth: 2kbps}}]"),
-        THROTTLED_FOR_EVER("faults=[{degrade: {at: 3s, bandwidth: 200bps}}]");
+        THROTTLED_FOR_EVER("faults=[{degrade: {at: 3s, bandwidth: 200bps}}]"),
+        LONG_TAIL(Pareto.assignment(2)),
+        VERY_LONG_TAIL(Pareto.assignment(0.8), "faults=[{isolate: {node: 0, at: 3s, lasts: 2s}}]");
 
         private final ImmutableList<String> settings;
 
@@ -69,6 +77,24 @@ final class MirrorCells {
         /** Whether it names no node but the first, and so fits any cluster. */
         boolean fitsAnySize() {
             return this != QUORUM_LOST && this != CLIENT_ISOLATED;
+        }
+    }
+
+    /** A link model with a Pareto delay of at least 1 ms. With a shape of 0.8, one transmission in 250 takes over a second. */
+    record Pareto(double shape) implements LinkModel {
+        static String assignment(double shape) {
+            return "network.model={type: " + Pareto.class.getName() + ", settings: {shape: " + shape + "}}";
+        }
+
+        @Override
+        public long delayNanos(Link link) {
+            return (long)
+                    Math.min((double) maxDelay().toNanos(), 1e6 * StrictMath.pow(1 - link.random("delay"), -1 / shape));
+        }
+
+        @Override
+        public Duration maxDelay() {
+            return Duration.ofSeconds(10);
         }
     }
 
@@ -98,7 +124,7 @@ final class MirrorCells {
         Matrix matrix = new Matrix();
         int turn = 0;
         for (EntryPoint entry : EnumSet.complementOf(EnumSet.copyOf(NEED_A_CAPSULE))) {
-            for (Environment environment : Environment.values()) {
+            for (Environment environment : WITHOUT_MODEL) {
                 if (isTested(entry, environment)) {
                     List<String> stores = stores(entry, turn++);
                     if (columns.test(entry)) {
@@ -134,11 +160,7 @@ final class MirrorCells {
         if (entry == EntryPoint.JAVA_CAPACITY_TUNING && !Matrix.IS_COMPLETE) {
             return false; // each cell repeats the search of JAVA_CAPACITY several times
         }
-        return Matrix.isSampled(
-                entry,
-                environment,
-                EnumSet.allOf(Environment.class),
-                Math.min(entry.cost() + 4, Environment.values().length));
+        return Matrix.isSampled(entry, environment, WITHOUT_MODEL, Math.min(entry.cost() + 4, WITHOUT_MODEL.size()));
     }
 
     private void add(Matrix matrix, EntryPoint entry, String protocol, Environment environment, int nodes) {

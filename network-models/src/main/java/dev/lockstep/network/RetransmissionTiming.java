@@ -36,7 +36,12 @@ final class RetransmissionTiming {
      * timeout is barely longer than the outage. Messages queued after the oldest one are sent one round trip later.
      */
     long settlingNanos(long outageNanos) {
-        double roundTrip = 2 * delays.longestMeanNanos();
+        return settlingNanos(outageNanos, Double.POSITIVE_INFINITY);
+    }
+
+    /** Returns the same if no one-way delay exceeds the given one. */
+    long settlingNanos(long outageNanos, double delayNanos) {
+        double roundTrip = 2 * Math.min(delayNanos, delays.longestMeanNanos());
         long first = timeoutNanos(roundTrip, 0);
         long last = timeoutNanos(roundTrip, attempts);
         return DelaySampler.nanos(roundTrip) + Math.min(last, DelaySampler.nanos((double) outageNanos + first));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.NullNode;
 import dev.lockstep.bench.MetricNote.Kind;
+import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.ResourceMetrics;
 import dev.lockstep.protocol.Metric;
@@ -110,6 +111,44 @@ class MetricChangesTest {
         expect(compare("catchUpSecondsMax", List.of(0.0), List.of(ABSENT)), false);
         expect(compare("downtimeSeconds", List.of(0.17), List.of(1.2)), false, Kind.REDEFINED);
         expect(compare("catchUpSecondsMax", List.of(3.0), List.of(ABSENT)), true, Kind.MISSING);
+    }
+
+    /** The deadline is 1 s, so a failover limit of up to 0.5 s leaves the outage limit unchanged. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "{model: Tail} | 2 | 16 | latencyP99Millis | false",
+                "{model: Tail} | 2 | 16 | messages | true",
+                "{model: Tail} | 2 | 0.2 | latencyP99Millis | true",
+                "{model: Tail} | 2 | 0.2 | downtimeSeconds | false",
+                "{model: Tail} | 2 | 0.05 | downtimeSeconds | true",
+                "{model: Tail} | 3 | 16 | latencyP99Millis | true",
+                "{topology: {mesh: {delay: {pareto: {scale: 1ms, shape: 1.001}}}}} | 2 | 8 | latencyP99Millis | false",
+                "{topology: {mesh: {delay: 2s}}} | 2 | 16 | latencyP99Millis | true"
+            })
+    void aMetricIsRedefinedOnlyIfItsFormerLimitWasAnother(
+            String network, int revision, double formerSeconds, String metric, boolean isCompared) {
+        SortedMap<String, Integer> revisions = revisions();
+        revisions.put("outageThresholdSeconds", revision);
+        BaselineCase baseline =
+                new BaselineCase("case", LockstepMapper.yaml().readTree("network: " + network), List.of(), revisions);
+        MetricChanges.Pair pair =
+                new MetricChanges.Pair(withLimit(formerSeconds, metric, 1), withLimit(0.05, metric, 9));
+
+        MetricChanges compared = new MetricChanges(baseline, List.of(pair), METRICS, 0.05, true);
+
+        assertThat(compared.changes().stream().anyMatch(Change::isWorse)).isEqualTo(isCompared);
+        assertThat(compared.notes().contains(new MetricNote(metric, Kind.REDEFINED, 1, 1)))
+                .isEqualTo(!isCompared);
+    }
+
+    private static BaselineRun withLimit(double seconds, String metric, double value) {
+        return new BaselineRun(
+                1,
+                "a",
+                true,
+                new TreeMap<>(Map.of("outageThresholdSeconds", seconds, "deadlineSeconds", 1.0, metric, value)));
     }
 
     @Test

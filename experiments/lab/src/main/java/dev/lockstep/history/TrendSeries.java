@@ -2,6 +2,7 @@ package dev.lockstep.history;
 
 import com.google.common.collect.Maps;
 import dev.lockstep.metric.CommonMetrics;
+import dev.lockstep.metric.LimitMetrics;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.MetricValues;
 import dev.lockstep.metric.ResourceNoise;
@@ -20,6 +21,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** The stored runs of one scenario, aggregated into a trend. */
 final class TrendSeries {
@@ -46,7 +48,14 @@ final class TrendSeries {
             long failed,
             double cpuSeconds,
             double events,
-            Map<String, Values> values) {}
+            Map<String, Values> values) {
+
+        @Nullable
+        Double max(String metric) {
+            Values found = values.get(metric);
+            return found == null ? null : found.max();
+        }
+    }
 
     private final boolean isSearch;
     private final MetricRegistry metrics;
@@ -110,6 +119,9 @@ final class TrendSeries {
                 warnings.add(metric.name()
                         + " was redefined: values that were measured with a different definition are omitted"
                         + WindowMetrics.counterpartOf(metric.name(), 0)
+                                .filter(name -> periods.values().stream()
+                                        .flatMap(List::stream)
+                                        .anyMatch(TrendSeries::predatesWindow))
                                 .map(name -> ", and compared as " + name)
                                 .orElse(""));
             }
@@ -195,8 +207,12 @@ final class TrendSeries {
             return batch.revision() == latest.revision()
                     || metrics.require(name).revision() == 0;
         }
-        return MetricRegistry.revisionIn(batch.revisions(), name)
-                == MetricRegistry.revisionIn(latest.revisions(), name);
+        boolean hasOtherLimit = LimitMetrics.hasFormerLimits(batch.revisions())
+                && !LimitMetrics.hasFormerLimits(latest.revisions())
+                && LimitMetrics.differInLimitOf(name, batch::max, latest::max);
+        return !hasOtherLimit
+                && MetricRegistry.revisionIn(batch.revisions(), name)
+                        == MetricRegistry.revisionIn(latest.revisions(), name);
     }
 
     /** Computes the metrics that are ratios of sums over all runs. */

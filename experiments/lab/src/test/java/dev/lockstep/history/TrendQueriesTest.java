@@ -156,6 +156,21 @@ class TrendQueriesTest {
                 .contains("latencyP50Millis");
     }
 
+    @Tag("ci")
+    @Test
+    void aFormerFailoverLimitSeparatesOnlyTheMetricsThatDependOnIt() {
+        recordTwoPeriods(
+                "INSERT INTO stored.figure SELECT replace(run, '/0', '/1'), name, value FROM figures WHERE name LIKE 'revision.%'",
+                "UPDATE stored.figure SET value = value - 1 WHERE name IN ('metricsRevision', 'revision.outageThresholdSeconds') AND"
+                        + FIRST_RUN,
+                "UPDATE stored.figure SET value = 0.2 WHERE name = 'outageThresholdSeconds' AND" + FIRST_RUN);
+
+        assertThat(trends("throughput", "latency.p99", "downtimeSeconds").get(0).warnings())
+                .singleElement()
+                .asString()
+                .contains("downtimeSeconds was redefined");
+    }
+
     private void recordTwoPeriods(String... edits) {
         record("nodes: 3", "nodes: 3");
         HistoryStore.open(file()).close();

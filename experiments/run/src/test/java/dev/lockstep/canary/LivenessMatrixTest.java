@@ -10,6 +10,7 @@ import com.google.common.base.Splitter;
 import dev.lockstep.canary.Circumstance.Place;
 import dev.lockstep.measure.waits.Excuse;
 import dev.lockstep.measure.waits.TimeLimit;
+import dev.lockstep.metric.MetricValues;
 import dev.lockstep.realtime.Threads;
 import dev.lockstep.sampling.SampleSize;
 import dev.lockstep.scenario.Machinery;
@@ -199,6 +200,42 @@ class LivenessMatrixTest {
                         && cell.scope == Scope.FOR_A_WHILE
                         && cell.circumstance.is(Excuse.BEYOND_FAULT_MODEL))
                 .map(Cell::test);
+    }
+
+    /** A failure allows for the model's bound, so a defect may be undecided. With and without an earlier cut, after which links settle. */
+    @TestFactory
+    Stream<DynamicTest> behindALongTailOnlyTheSystemWithoutADefectPasses() {
+        List<DynamicTest> defective = new ArrayList<>();
+        List<DynamicTest> correct = new ArrayList<>();
+        for (String model : LongTail.assignments()) {
+            cells().filter(cell -> cell.check == Check.PROGRESS && cell.scope.keys <= 10_000)
+                    .filter(cell -> cell.circumstance.excuse() == null || cell.circumstance.is(Excuse.RECOVERY))
+                    .filter(cell -> cell.scope.victims != Victims.NONE || !cell.rejects)
+                    .forEach(cell -> {
+                        boolean isCorrect = cell.scope.victims == Victims.NONE;
+                        (isCorrect ? correct : defective).add(dynamicTest(cell + " " + model, () -> {
+                            RunResult result = Runner.run(scenario(cell.changes() + "; " + model), 1);
+                            assertThat(result.status())
+                                    .as("%s %s", result.violations(), result.undecided())
+                                    .isIn(isCorrect ? List.of(PASSED) : List.of(FAILED, UNDECIDED));
+                        }));
+                    });
+        }
+        return Stream.concat(sample(defective.stream(), 6), sample(correct.stream(), 2));
+    }
+
+    @TestFactory
+    Stream<DynamicTest> aLongTailDoesNotHideTheRequestsOfADeadCluster() {
+        return Stream.concat(
+                        LongTail.assignments().stream(),
+                        Stream.of("network.topology.mesh.delay={pareto: {scale: 200us, shape: 1.0001}}"))
+                .map(network -> dynamicTest(network, () -> {
+                    RunResult result =
+                            Runner.run(scenario("duration=20s; faults=[crash: {nodes: 0-1, at: 10s}]; " + network), 1);
+                    assertThat(result.status()).isEqualTo(UNDECIDED);
+                    assertThat(MetricValues.of(result).get("succeededShare").doubleValue())
+                            .isLessThan(0.6);
+                }));
     }
 
     /** With its default timeouts, the bound of Raft is over a minute. */

@@ -11,6 +11,7 @@ import dev.lockstep.network.NetworkConfig;
 import dev.lockstep.node.RunRejectedException;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -54,6 +55,25 @@ class LinkModelTest {
         }
     }
 
+    /** Has state, and throws if time goes back by a second. */
+    static final class Chronological implements LinkModel {
+        private long latestNanos;
+
+        @Override
+        public long delayNanos(Link link) {
+            latestNanos = Math.max(latestNanos, link.timeNanos());
+            if (link.timeNanos() < latestNanos - 1_000_000_000) {
+                throw new IllegalStateException("out of order");
+            }
+            return maxDelay().toNanos();
+        }
+
+        @Override
+        public Duration maxDelay() {
+            return Duration.ofMillis(5);
+        }
+    }
+
     private static Scenario scenario(String changes) {
         return ScenarioTree.parse(
                         "{protocol: raft, nodes: 4, clients: 2, duration: 8s, workload: {openLoop: {rate: 40}}}")
@@ -83,6 +103,58 @@ class LinkModelTest {
                 1);
         assertThat(modeled.fingerprint()).isEqualTo(mesh.fingerprint());
         assertThat(MetricValues.of(modeled)).isEqualTo(MetricValues.of(mesh));
+    }
+
+    @Test
+    void aLooseBoundChangesNoMetric() {
+        String dies = "faults=[crash: {nodes: 0-1, at: 5s}]";
+        RunResult tight = Runner.run(with(new Constant(1_000_000, Duration.ofMillis(1), 0, 0), dies), 1);
+        RunResult loose = Runner.run(with(new Constant(1_000_000, Duration.ofHours(1), 0, 0), dies), 1);
+
+        assertThat(MetricValues.of(loose)).isEqualTo(MetricValues.of(tight));
+        assertThat(MetricValues.of(loose).get("succeededShare").doubleValue()).isLessThan(0.7);
+    }
+
+    @Tag("ci")
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "options={victims: EVERY_TWENTIETH}",
+                // the links settle long before the outage
+                "options={victims: ALL, from: 10s, until: 20s}; faults=[partition: {groups: [[0, 1], [2, 3]], at: 2s, lasts: 1s}]",
+                // too few requests for the 99 % to miss them
+                "options={victims: WRITES, from: 27s}; workload.openLoop={rate: 200, operations: {readShare: 0.96}}"
+            })
+    void aLooseBoundEarnsABrokenStoreNoPass(String defect) {
+        Scenario broken = with(
+                new Constant(1_000_000, Duration.ofHours(1), 0, 0), "protocol=neglectful; duration=30s; " + defect);
+        Scenario correct =
+                ScenarioTree.of(broken).with(List.of("options.victims=NONE")).bind();
+
+        assertThat(Runner.run(broken, 1).status()).isEqualTo(CheckStatus.UNDECIDED);
+        Verdicts.assertPassed(Runner.run(correct, 1));
+    }
+
+    @Tag("ci")
+    @ParameterizedTest
+    @ValueSource(strings = {"recovery: 3s", "liveness: {from: 4s, within: 3s}"})
+    void aLooseBoundDoesNotPostponeAFixedDeadline(String check) {
+        LinkModel loose = new Constant(1_000_000, Duration.ofSeconds(4), 0, 0);
+        String store = "protocol=neglectful; duration=30s; checks={watchdog: null, " + check + "};"
+                + " faults=[partition: {groups: [[0, 1], [2, 3]], at: 2s, lasts: 1s}]; options={from: 7s, until: 12s, victims: ";
+
+        assertThat(Runner.run(with(loose, store + "ALL}"), 1).status()).isEqualTo(CheckStatus.FAILED);
+        Verdicts.assertPassed(Runner.run(with(loose, store + "NONE}"), 1));
+    }
+
+    @Test
+    void samplingDoesNotTouchTheInstanceOfTheRun() {
+        String datagrams = "network.ordering=DATAGRAM";
+        Scenario stateful = scenario(datagrams + "; network.model=" + Chronological.class.getName());
+        Scenario pure = with(new Constant(5_000_000, Duration.ofMillis(5), 0, 0), datagrams);
+
+        assertThat(Runner.run(stateful, 1).fingerprint())
+                .isEqualTo(Runner.run(pure, 1).fingerprint());
     }
 
     @Test
