@@ -35,14 +35,16 @@ public final class LockstepDomain implements DomainContext {
                         Scenario.class, simulated -> ExploredSpace.scenarios(simulated, RunningProperty.current())),
                 new Provider<>(
                         FaultPlan.class,
-                        simulated -> ScenarioSpace.of(simulated).faultPlans()),
+                        simulated -> ScenarioSpace.ofParts(simulated).faultPlans()),
                 new Provider<>(
-                        Cluster.class, simulated -> ScenarioSpace.of(simulated).clusters()),
+                        Cluster.class,
+                        simulated -> ScenarioSpace.ofParts(simulated).clusters()),
                 new Provider<>(
                         NetworkConfig.class,
-                        simulated -> ScenarioSpace.of(simulated).networks()),
+                        simulated -> ScenarioSpace.ofParts(simulated).networks()),
                 new Provider<>(
-                        Workload.class, simulated -> ScenarioSpace.of(simulated).workloads()));
+                        Workload.class,
+                        simulated -> ScenarioSpace.ofParts(simulated).workloads()));
     }
 
     @Override

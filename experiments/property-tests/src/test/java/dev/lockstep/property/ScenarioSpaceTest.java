@@ -45,6 +45,70 @@ class ScenarioSpaceTest {
     @Simulated(protocol = "raft", liveness = true, kinds = FaultKind.CRASH, set = "checks.leaks=true")
     private static final class LiveWithLeakCheck {}
 
+    @Simulated(protocol = "echo", set = "duration=4s")
+    private static final class Brief {}
+
+    @Simulated(
+            protocol = "echo",
+            set = {"duration=4s", "runtimeRevision=6"})
+    private static final class ShortInRevision6 {}
+
+    @Simulated(protocol = "echo", recovery = "30s", set = "duration=2m")
+    private static final class Lasting {}
+
+    @Simulated(protocol = "echo", set = "duration=2s")
+    private static final class TooShort {}
+
+    @Simulated(protocol = "echo", faults = 0, set = "duration=2s")
+    private static final class ShortWithoutFaults {}
+
+    @Simulated(protocol = "echo", set = "checks.recovery=12s")
+    private static final class FixedRecovery {}
+
+    @Simulated(protocol = "raft", kinds = FaultKind.CRASH, set = "nodes=1")
+    private static final class OneNode {}
+
+    @Simulated(
+            protocol = "raft",
+            kinds = FaultKind.CRASH,
+            set = {"nodes=6", "groups=2", "clients=4"})
+    private static final class TwoGroups {}
+
+    @Tag("ci")
+    @Test
+    void faultsAreGeneratedForAFixedDuration() {
+        assertThat(lastFaultMillis(Brief.class)).isBetween(1L, 3_000L);
+        assertThat(lastFaultMillis(ShortInRevision6.class)).isBetween(1L, 3_000L);
+        assertThat(lastFaultMillis(Lasting.class)).isBetween(20_000L, 89_000L);
+        assertThat(lastFaultMillis(FixedRecovery.class)).isBetween(1L, 7_000L);
+        assertThat(sample(ShortWithoutFaults.class, 5))
+                .allMatch(scenario -> scenario.duration().toSeconds() == 2);
+        assertThatThrownBy(() -> sample(TooShort.class, 1)).hasMessage("duration=2s must be at least 4s");
+    }
+
+    @Tag("ci")
+    @Test
+    void edgeCasesHaveAFixedSize() {
+        assertThat(edges(OneNode.class).get(1).faults().faults()).hasSize(1);
+        assertThat(edges(TwoGroups.class).get(1).faults().faults()).hasSize(6);
+        assertThat(sample(OneNode.class, 10)).allMatch(scenario -> scenario.nodes() == 1);
+        assertThat(sample(TwoGroups.class, 10)).allMatch(scenario -> scenario.nodes() == 6 && scenario.clients() == 4);
+    }
+
+    private static List<Scenario> edges(Class<?> annotated) {
+        return ScenarioSpace.of(annotated.getAnnotation(Simulated.class))
+                .scenarios()
+                .edges();
+    }
+
+    private static long lastFaultMillis(Class<?> annotated) {
+        return sample(annotated, 30).stream()
+                .flatMap(scenario -> scenario.faults().faults().stream())
+                .mapToLong(fault -> fault.at().toMillis())
+                .max()
+                .orElseThrow();
+    }
+
     @Tag("ci")
     @Test
     void theLeakCheckCanBeSetAndLivenessThenAddsEnoughLoad() {
