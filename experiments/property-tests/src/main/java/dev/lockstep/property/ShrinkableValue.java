@@ -19,6 +19,7 @@ final class ShrinkableValue<T> implements Shrinkable<T> {
     private final Simplifier<T> simplifier;
     private final int firstPass;
     private final ShrinkingDistance distance;
+    private final TestClassLoader loader = TestClassLoader.ofThisThread();
     private volatile boolean isMinimal;
 
     ShrinkableValue(T value, Simplifier<T> simplifier) {
@@ -39,6 +40,10 @@ final class ShrinkableValue<T> implements Shrinkable<T> {
 
     @Override
     public Stream<Shrinkable<T>> shrink() {
+        return loader.stream(this::candidates);
+    }
+
+    private Stream<Shrinkable<T>> candidates() {
         List<Function<T, Stream<T>>> passes = simplifier.passes();
         Stream<Shrinkable<T>> candidates = IntStream.range(0, passes.size())
                 .map(i -> (firstPass + i) % passes.size())
