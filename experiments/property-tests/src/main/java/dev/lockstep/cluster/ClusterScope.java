@@ -2,6 +2,7 @@ package dev.lockstep.cluster;
 
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Violation;
 import java.util.List;
 import java.util.Optional;
@@ -28,9 +29,17 @@ public final class ClusterScope {
     private final List<TestCluster> clusters = new CopyOnWriteArrayList<>();
 
     /** The results of the clusters that passed and were dropped from {@link #clusters}. */
-    private final List<RunResult> retired = new CopyOnWriteArrayList<>();
+    private final List<Outcome> retired = new CopyOnWriteArrayList<>();
 
     private final Set<String> retiredWarnings = new CopyOnWriteArraySet<>();
+
+    /** The scenario of a cluster, and the result of its run. */
+    public record Outcome(Scenario scenario, RunResult result) {
+
+        private static Outcome of(TestCluster cluster) {
+            return new Outcome(cluster.scenario(), cluster.result());
+        }
+    }
 
     /** Creates a scope whose clusters use this seed unless they are given one. Null selects the default seed. */
     ClusterScope(@Nullable Long seed) {
@@ -63,7 +72,7 @@ public final class ClusterScope {
                     && cluster.isClosed()
                     && cluster.failure().isEmpty()) {
                 clusters.remove(cluster);
-                retired.add(cluster.result());
+                retired.add(Outcome.of(cluster));
                 retiredWarnings.addAll(ClusterReport.warnings(cluster));
             }
         }
@@ -108,8 +117,8 @@ public final class ClusterScope {
     }
 
     /** Ends all runs, and returns their results. */
-    public List<RunResult> results() {
-        return Stream.concat(retired.stream(), clusters.stream().map(TestCluster::result))
+    public List<Outcome> results() {
+        return Stream.concat(retired.stream(), clusters.stream().map(Outcome::of))
                 .toList();
     }
 

@@ -59,7 +59,7 @@ public final class ClusterHook implements AroundTryHook {
         if (violation.isEmpty() && !result.isFalsified()) {
             if (firstFailure.get().isEmpty()) {
                 // a cluster has already required its own invariants
-                scope.results().forEach(run -> PropertyChecks.add(run, List.of()));
+                scope.results().forEach(run -> PropertyChecks.add(run.scenario(), run.result(), List.of()));
             }
             return result;
         }

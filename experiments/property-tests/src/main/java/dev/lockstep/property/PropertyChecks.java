@@ -1,8 +1,10 @@
 package dev.lockstep.property;
 
+import dev.lockstep.explore.ResultAccumulator;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.results.CheckText;
 import dev.lockstep.store.ConsoleText;
 import java.lang.reflect.Method;
@@ -79,9 +81,9 @@ final class PropertyChecks {
     }
 
     /** Counts a run. Outside a property, a run that neither passed nor failed is checked and printed at once. */
-    static void add(RunResult result, List<String> required) {
+    static void add(Scenario scenario, RunResult result, List<String> required) {
         PropertyChecks checks = Objects.requireNonNullElseGet(CURRENT.get(), PropertyChecks::new);
-        checks.summary = checks.summary.plus(result.checks());
+        checks.summary = checks.summary.plus(ResultAccumulator.withImpliedPasses(result.checks(), scenario));
         checks.required.addAll(required);
         if (CURRENT.get() == null && result.held() && result.status() != CheckStatus.PASSED) {
             String name = result.scenario() + ", seed " + result.seed();

@@ -27,7 +27,7 @@ public final class Simulations {
         ExploredTry.Finished run = ExploredTry.run(scenario, seed);
         RunResult result = run.result();
         PropertyChecks.attacks().add(scenario, result);
-        PropertyChecks.add(result, ApplicationChecks.names(scenario));
+        PropertyChecks.add(run.scenario(), result, ApplicationChecks.names(scenario));
         if (!result.held()) {
             throw new ViolationError(run.scenario(), seed, result.violations().get(0));
         }

@@ -42,6 +42,21 @@ final class Broken {
         }
     }
 
+    /** Some runs list an optional part of a check as not run, and the others check it. */
+    static class OptionalChecks {
+
+        @Example
+        void raft() {
+            for (boolean checksQuorum : new boolean[] {false, true}) {
+                Simulations.check(
+                        Scenario.fromYaml(
+                                "{protocol: raft, nodes: 3, clients: 1, duration: 3s, workload: {openLoop: {rate: 20}},"
+                                        + " options: {elections: {checkQuorum: " + checksQuorum + "}}}"),
+                        1);
+            }
+        }
+    }
+
     /** Fails in every run, from the tenth answer on. */
     @Domain(LockstepDomain.class)
     static class Always {

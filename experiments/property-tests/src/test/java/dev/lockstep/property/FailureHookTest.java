@@ -225,6 +225,15 @@ class FailureHookTest {
         assertThat(files()).isEmpty();
     }
 
+    @Tag("ci")
+    @Test
+    void anOptionalPartOfACheckPassesInTheRunsThatHaveIt() {
+        PropertyRun run = run(Broken.OptionalChecks.class);
+
+        assertThat(run.failure()).isEmpty();
+        assertThat(run.printed()).containsPattern("leader-has-followers +passed in the only run");
+    }
+
     private PropertyRun run(Class<?> properties) {
         return PropertyRun.of(properties, folder);
     }

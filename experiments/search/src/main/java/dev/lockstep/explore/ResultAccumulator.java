@@ -5,6 +5,7 @@ import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 import dev.lockstep.check.CompositeInvariant;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.coverage.CoverageSummary;
+import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Synchrony;
 import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckStatus;
@@ -141,7 +142,8 @@ public final class ResultAccumulator {
      * Adds the passes of checks that a run lists by name only if it omits them: the optional parts of another check, and
      * {@code convergence}, which stands for several.
      */
-    private static List<CheckResult> withImpliedPasses(List<CheckResult> listed, Scenario scenario) {
+    @Internal
+    public static List<CheckResult> withImpliedPasses(List<CheckResult> listed, Scenario scenario) {
         Deployment<?> group = Deployment.ofOneGroup(scenario);
         List<String> implied = new ArrayList<>();
         for (Invariant invariant : scenario.checks().invariants() ? group.invariants() : List.<Invariant>of()) {
