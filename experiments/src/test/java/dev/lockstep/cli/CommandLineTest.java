@@ -113,7 +113,7 @@ class CommandLineTest {
         Files.writeString(capsule, Files.readString(capsule).replace("\"breakAfter\":100", "\"breakAfter\":0"));
         Output output = execute("replay", capsule.toString());
         assertThat(output.exitCode).isZero();
-        assertThat(output.out).contains("all checks held, the failure did not recur");
+        assertThat(output.out).contains("\nPASSED: all checks held, the failure did not recur; tried ");
     }
 
     @Test
@@ -163,7 +163,7 @@ class CommandLineTest {
         Output output = execute("replay", capsule.toString());
         assertThat(output.exitCode).isEqualTo(1);
         assertThat(output.out)
-                .contains("NOT reproduced")
+                .contains("\nFAILED: the same faults still violate the check")
                 .contains("event of the violation: 406 in the capsule, 366 in the new run");
     }
 

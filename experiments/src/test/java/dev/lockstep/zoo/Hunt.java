@@ -1,8 +1,10 @@
 package dev.lockstep.zoo;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.lockstep.scenario.ProgressListener;
-import dev.lockstep.scenario.Runner;
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
+import dev.lockstep.property.NoVerdictException;
+import dev.lockstep.property.Simulations;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.scenario.Violation;
@@ -11,6 +13,8 @@ import dev.lockstep.shrink.ShrinkListener;
 import dev.lockstep.shrink.Shrinker;
 import dev.lockstep.shrink.Shrunk;
 import dev.lockstep.store.Capsule;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -48,14 +52,14 @@ final class Hunt {
      * @param cpuSeconds time of the CPU for them
      * @param violation that gave the mutant away, or null if nothing did
      * @param steps faults and administrative actions that are left in the simplest run that fails alike; -1 if nobody looked
-     * @param falseAlarm what that run violates on unmutated code; null if it passes, or if nothing was shrunk
+     * @param falseAlarm why the regression test of that run fails on unmutated code; null if it passes, or if nothing was shrunk
      */
     record Outcome(
             int seeds,
             double cpuSeconds,
             @Nullable Violation violation,
             int steps,
-            @Nullable Violation falseAlarm) {}
+            @Nullable String falseAlarm) {}
 
     Hunt(Strategy strategy, List<JsonNode> habitats, Budget budget) {
         this.strategy = strategy;
@@ -105,10 +109,17 @@ final class Hunt {
                 withoutMutation(shrunk.capsule()).orElse(null));
     }
 
-    /** Runs a capsule on the correct protocol. It passes through text because its options are classes of the mutant's loader. */
-    private static Optional<Violation> withoutMutation(Capsule capsule) throws Exception {
-        String yaml = capsule.resolvedScenario().toYaml();
-        return MutantLoader.callUnmutated(
-                () -> Runner.prepare(Scenario.fromYaml(yaml), capsule.seed()).findViolation(ProgressListener.NONE));
+    /** Replays a capsule on the correct protocol, as a user's regression test does, and returns why that fails. */
+    private static Optional<String> withoutMutation(Capsule capsule) throws Exception {
+        Path directory = Files.createTempDirectory("zoo");
+        try {
+            Path file = capsule.write(directory);
+            MutantLoader.callUnmutated(() -> Simulations.replay(file));
+            return Optional.empty();
+        } catch (AssertionError | NoVerdictException failure) {
+            return Optional.of(String.valueOf(failure.getMessage()));
+        } finally {
+            MoreFiles.deleteRecursively(directory, RecursiveDeleteOption.ALLOW_INSECURE);
+        }
     }
 }

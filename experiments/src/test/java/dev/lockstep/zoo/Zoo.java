@@ -192,8 +192,7 @@ public final class Zoo implements Callable<Integer> {
                     outcome.cpuSeconds(),
                     violation == null ? "not found" : violation.invariant() + ": " + violation.detail()));
             if (outcome.falseAlarm() != null) {
-                out.println("  FALSE ALARM on unmutated code: "
-                        + outcome.falseAlarm().text());
+                out.println("  FALSE ALARM on unmutated code: " + outcome.falseAlarm());
             }
             out.flush();
         }

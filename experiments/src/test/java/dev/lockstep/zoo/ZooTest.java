@@ -166,9 +166,7 @@ class ZooTest {
                 .toJson();
         Hunt hunt = new Hunt(Strategies.named("seeds"), List.of(broken), new Hunt.Budget(1, 60, 3));
 
-        assertThat(hunt.hunt(Map.of()).falseAlarm())
-                .extracting(Violation::invariant)
-                .isEqualTo("answer-limit");
+        assertThat(hunt.hunt(Map.of()).falseAlarm()).startsWith("violation of answer-limit");
     }
 
     private static Species species(String protocol) {

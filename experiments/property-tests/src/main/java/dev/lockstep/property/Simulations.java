@@ -36,7 +36,8 @@ public final class Simulations {
 
     /**
      * Replays a capsule as a regression test, like {@code lockstep replay}. Once the bug is fixed, the run differs from the
-     * recorded one, and passes if the check that had failed now passes.
+     * recorded one, and passes if the check that had failed now passes. A safety violation or an exception must not recur
+     * with up to 200 further seeds either.
      *
      * <p>If the capsule records a test's own assertion, repeat that assertion on the returned result: this method cannot evaluate it.
      *

@@ -12,6 +12,7 @@ import dev.lockstep.store.Capsule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,6 +39,7 @@ class SavedFailureTest {
                 .hasMessageContainingAll("violation of ", "the same run", "trace", "picture  ");
     }
 
+    @Tag("ci")
     @Test
     void aCapsulePassesOnceTheBugIsFixed() throws IOException {
         Path violated = edited(capsule("breakAfter: 3"), "\"breakAfter\":3", "\"breakAfter\":1000000");

@@ -34,6 +34,8 @@ final class ReplaySuite {
      * @param reproducedBy the {@link LastingReplay.Outcome} in lower case, or null if the capsule could not be replayed
      * @param problem the reason it could not be replayed, or null
      * @param otherClasses how the classes under test differ from those of the capsule, or null
+     * @param otherSeeds the number of further seeds that ran
+     * @param undecided why the check that had failed did not pass although none failed, or null
      */
     record Line(
             String file,
@@ -41,7 +43,9 @@ final class ReplaySuite {
             @Nullable String check,
             @Nullable String reproducedBy,
             @Nullable String problem,
-            @Nullable String otherClasses) {
+            @Nullable String otherClasses,
+            int otherSeeds,
+            @Nullable String undecided) {
 
         /** Replays a capsule, and adds its violation to a list if it still fails. */
         static Line of(Path file, List<Violation> failures, CommandSession session) {
@@ -58,16 +62,21 @@ final class ReplaySuite {
                         capsule.violation().invariant(),
                         outcome.words(),
                         null,
-                        capsule.classDifference().orElse(null));
+                        capsule.classDifference().orElse(null),
+                        replay.otherSeeds().tried(),
+                        replay.whyUndecided());
             } catch (InvalidInputException e) {
-                return new Line(file.toString(), false, null, null, e.getMessage(), null);
+                return new Line(file.toString(), false, null, null, e.getMessage(), null, 0, null);
             }
         }
 
         private String text() {
             return problem != null
                     ? "UNREADABLE  " + problem.replaceAll("\\s*\\R\\s*", " ")
-                    : (fails ? "FAILS       " : "holds       ") + file + "   " + check + ": " + reproducedBy
+                    : (fails ? "FAILS       " : undecided != null ? "UNDECIDED   " : "holds       ") + file + "   "
+                            + check + ": " + reproducedBy
+                            + (undecided == null ? "" : ", but " + undecided)
+                            + (fails ? "" : "; other seeds tried: " + otherSeeds)
                             + (otherClasses == null ? "" : "; " + otherClasses);
         }
     }
@@ -97,11 +106,13 @@ final class ReplaySuite {
         }
         long failing = lines.stream().filter(Line::fails).count();
         long unreadable = lines.stream().filter(line -> line.problem() != null).count();
+        long undecided = lines.stream().filter(line -> line.undecided() != null).count();
         if (session.isJson()) {
             session.printJson(lines);
         } else {
             session.out()
                     .println(failing + " of " + lines.size() + " capsules fail"
+                            + (undecided == 0 ? "" : ", " + undecided + " undecided")
                             + (unreadable == 0 ? "" : ", " + unreadable + " cannot be read"));
         }
         return failing > 0

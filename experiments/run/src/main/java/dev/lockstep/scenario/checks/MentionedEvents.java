@@ -51,7 +51,7 @@ record MentionedEvents(Set<String> types, Set<String> names) {
         return new MentionedEvents(types, names);
     }
 
-    private static Optional<ClassFile> fileOf(Class<?> type) {
+    static Optional<ClassFile> fileOf(Class<?> type) {
         try (InputStream in = type.getResourceAsStream("/" + type.getName().replace('.', '/') + ".class")) {
             return in == null ? Optional.empty() : Optional.of(ClassFile.read(in.readAllBytes()));
         } catch (IOException e) {

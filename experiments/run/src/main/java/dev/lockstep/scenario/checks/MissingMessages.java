@@ -19,6 +19,9 @@ import java.util.stream.Collectors;
 /** Decides at the end of a run whether the messages that have not arrived are lost, in flight, or possibly either. */
 final class MissingMessages {
 
+    /** The rule of a message that has not arrived in time. */
+    static final String LOST = "message-lost";
+
     /** The time of an event that has not occurred. */
     static final long NEVER = -1;
 
@@ -261,7 +264,7 @@ final class MissingMessages {
                                                 + ApplicationChecks.time(lost.get(lost.size() - 1).sentNanos)
                                         : "")
                                 + cause)
-                .rule("message-lost")
+                .rule(LOST)
                 .key(first.id)
                 .nodes(first.sender);
     }

@@ -1,0 +1,145 @@
+package dev.lockstep.scenario.checks;
+
+import dev.lockstep.check.FailedCode;
+import dev.lockstep.check.Invariant;
+import dev.lockstep.measure.LinearizableClients;
+import dev.lockstep.node.Internal;
+import dev.lockstep.protocol.Synchrony;
+import dev.lockstep.scenario.CheckResult;
+import dev.lockstep.scenario.CheckStatus;
+import dev.lockstep.scenario.Delivery;
+import dev.lockstep.scenario.Deployment;
+import dev.lockstep.scenario.InvariantClasses;
+import dev.lockstep.scenario.MutualExclusion;
+import dev.lockstep.scenario.NotEnabled;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.Violation;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The check that a stored violation belongs to, in a new run of its scenario. It is the check of the same name or, if
+ * the run has none, each check that includes a property of that name, as {@code raft-safety} includes
+ * {@code log-matching}.
+ */
+@Internal
+public final class ViolatedCheck {
+
+    /** Stored violations name a check that threw an exception only in their detail. */
+    private static final Pattern THROWER = Pattern.compile("(?:^|: )the check (.+?) threw ");
+
+    private final Scenario scenario;
+    private final Violation violation;
+    private final List<CheckResult> results;
+    private final Deployment<?> group;
+    private final List<Invariant> ofProtocol;
+    private final List<Invariant> custom;
+    private final Optional<String> property;
+    private final List<String> names;
+
+    /**
+     * Finds the check.
+     *
+     * @param results the outcomes of the checks in the new run
+     */
+    public ViolatedCheck(Scenario scenario, Violation violation, List<CheckResult> results) {
+        this.scenario = scenario;
+        this.violation = violation;
+        this.results = results;
+        this.group = Deployment.ofOneGroup(scenario);
+        this.ofProtocol = scenario.checks().invariants() ? group.invariants() : List.of();
+        InvariantClasses classes = InvariantClasses.of(scenario);
+        this.custom = IntStream.range(0, classes.types().size())
+                .mapToObj(index -> classes.create(index, group.cluster()))
+                .toList();
+        this.property = propertyOf(violation);
+        this.names = property.map(this::listedAs).orElse(List.of());
+    }
+
+    private static Optional<String> propertyOf(Violation violation) {
+        if (violation.isOfCheck()) {
+            return Optional.of(violation.invariant());
+        }
+        Matcher thrower = THROWER.matcher(violation.detail());
+        return violation.isErrorOfCheck() && thrower.find() ? Optional.of(thrower.group(1)) : Optional.empty();
+    }
+
+    private List<String> listedAs(String name) {
+        if (result(name).filter(own -> !NotEnabled.includes(own.reason())).isPresent()) {
+            return List.of(name);
+        }
+        List<String> including = checks(names -> names.holds(name));
+        including = including.isEmpty() ? checks(names -> names.spells(name)) : including;
+        return including.isEmpty() ? List.of(name) : including;
+    }
+
+    private List<String> checks(Predicate<PropertyNames> condition) {
+        List<Invariant> all = new ArrayList<>(ofProtocol);
+        all.addAll(custom);
+        Duration hop = scenario.checks().synchronousHop();
+        if (hop != null) {
+            Synchrony synchrony = new Synchrony(Duration.ZERO, hop);
+            all.addAll(group.convergence(synchrony));
+            all.addAll(group.accuracy(synchrony, false));
+            all.addAll(group.accuracy(synchrony, true));
+        }
+        return all.stream()
+                .filter(check -> condition.test(new PropertyNames(check)))
+                .map(Invariant::name)
+                .toList();
+    }
+
+    private Optional<CheckResult> result(String name) {
+        return results.stream().filter(result -> result.name().equals(name)).findFirst();
+    }
+
+    /** Returns why the new run says nothing about the violation. Empty if the check passed, or no check had found it. */
+    public Optional<String> whyUndecided() {
+        return names.stream().flatMap(name -> whyUndecided(name).stream()).findFirst();
+    }
+
+    private Optional<String> whyUndecided(String name) {
+        Optional<CheckResult> result = result(name);
+        return result.isEmpty()
+                ? Optional.of(name + " is no longer checked")
+                : result.filter(check -> check.status() != CheckStatus.PASSED)
+                        .map(check -> name + " is " + check.status().text() + " (" + check.reason() + ")");
+    }
+
+    /**
+     * Returns whether a violation of this check, with any seed, is an exception or breaks a safety property. Otherwise
+     * it may be a missed deadline, which correct code can miss with some seeds. The end of the run is a deadline too.
+     */
+    public boolean isSafety(Violation found) {
+        String rule = found.facts().rule();
+        if (KnownFailures.isWait(found) || rule.equals(RunChecks.UNDECIDED) || rule.equals(MissingMessages.LOST)) {
+            return false;
+        } else if (FailedCode.isNamed(found.invariant()) || found.invariant().equals(LinearizableClients.NAME)) {
+            return true;
+        }
+        boolean isAtEnd =
+                found.node() < 0 && found.timeNanos() >= scenario.duration().toNanos();
+        return !isAtEnd
+                && Stream.concat(
+                                Stream.concat(ofProtocol.stream(), custom.stream())
+                                        .map(Invariant::name),
+                                Stream.of(AssertionsCheck.NAME, MutualExclusion.NAME, Delivery.NAME))
+                        .anyMatch(names::contains);
+    }
+
+    /** Returns the indexes of the entries of {@code checks.custom} that may have found the violation. */
+    public List<Integer> customEntries() {
+        return IntStream.range(0, custom.size())
+                .filter(index -> violation.isOfCheck()
+                        && names.contains(custom.get(index).name()))
+                .boxed()
+                .toList();
+    }
+}
