@@ -84,7 +84,7 @@ class ExploreCommandTest {
         Files.writeString(capsule, Files.readString(capsule).replace("LOCAL_STALE", "READ_INDEX"));
         out.reset();
         assertThat(run("replay", capsule.toString())).isZero();
-        assertThat(text(out)).contains("one run proves little", "in 1 of 1 run, so a fix is credible after 59 runs");
+        assertThat(text(out)).contains("a replay proves little", "in 1 of 1 run, so a fix is credible after 59 runs");
     }
 
     @Test
