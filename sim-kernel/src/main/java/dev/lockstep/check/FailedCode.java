@@ -1,5 +1,6 @@
 package dev.lockstep.check;
 
+import dev.lockstep.host.EndlessLoopError;
 import dev.lockstep.host.Observer;
 import dev.lockstep.hosting.LoggedException;
 import dev.lockstep.node.Internal;
@@ -48,6 +49,10 @@ public final class FailedCode {
             "dev.lockstep.server.",
             "dev.lockstep.threads.",
             "simulated.java.");
+
+    /** The methods through which a host enters the code of a node. */
+    private static final List<String> CALLBACKS =
+            List.of("start", "receive", "timeout", "replica", "client", "preload", "<init>");
 
     private static final int MAX_FRAMES = 5;
 
@@ -123,12 +128,12 @@ public final class FailedCode {
     }
 
     /**
-     * Returns whether the failure would terminate a real process. A deadlock would not, so no supervisor would restart
+     * Returns whether the failure would terminate a real process. A deadlock or an endless loop would not, so no supervisor would restart
      * the node.
      */
     @Internal
     public static boolean isCrash(Throwable failure) {
-        return isViolation(failure) && !isComplete(failure);
+        return isViolation(failure) && !isComplete(failure) && !(failure instanceof EndlessLoopError);
     }
 
     /** Returns whether a node threw a violation that already says what is wrong, and is no exception of its own code. */
@@ -166,6 +171,14 @@ public final class FailedCode {
             return violation.facts().nodes().isEmpty() ? violation.nodes(node) : violation;
         }
         String subject = name + ", " + activity + ",";
+        if (failure instanceof EndlessLoopError) {
+            return new InvariantViolation(
+                            NODE,
+                            subject + " does not return: it loops" + loopLocation(failure) + ", with "
+                                    + failure.getMessage())
+                    .ruleAt(NEVER_RETURNS, loopingMethod(failure))
+                    .nodes(node);
+        }
         if (failure instanceof ProcessExit exit) {
             if (exit.getCause() != null) {
                 return thrown(NODE, subject, exit.getCause()).nodes(node);
@@ -220,6 +233,24 @@ public final class FailedCode {
     public static String describeHang(List<StackTraceElement> frames) {
         String methods = methodsUnderTest(frames);
         return "does not return" + (methods.isEmpty() ? "" : ": it is in " + methods);
+    }
+
+    /** Returns the lines from the effect out to the node's callback. The frames beyond it depend on who runs the node. */
+    private static String loopLocation(Throwable loop) {
+        StringBuilder text = new StringBuilder();
+        List<StackTraceElement> frames = framesUnderTest(loop);
+        for (int i = 0; i < Math.min(frames.size(), MAX_FRAMES); i++) {
+            text.append(i == 0 ? " at " : ", called by ").append(describe(frames.get(i)));
+            if (CALLBACKS.contains(frames.get(i).getMethodName())) {
+                break;
+            }
+        }
+        return text.toString();
+    }
+
+    /** Omits the callers, which differ between runs that reach the same loop. */
+    private static String loopingMethod(Throwable loop) {
+        return methodsUnderTest(framesUnderTest(loop).stream().limit(1).toList());
     }
 
     private static String methodsUnderTest(List<StackTraceElement> frames) {
@@ -320,10 +351,11 @@ public final class FailedCode {
      */
     @Internal
     public static Optional<String> locationUnderTest(List<StackTraceElement> frames) {
-        return frames.stream()
-                .filter(FailedCode::isUnderTest)
-                .findFirst()
-                .map(frame -> frame.getClassName() + "." + frame.getMethodName() + "(" + frame.getFileName() + ":"
-                        + frame.getLineNumber() + ")");
+        return frames.stream().filter(FailedCode::isUnderTest).findFirst().map(FailedCode::describe);
+    }
+
+    private static String describe(StackTraceElement frame) {
+        return frame.getClassName() + "." + frame.getMethodName() + "(" + frame.getFileName() + ":"
+                + frame.getLineNumber() + ")";
     }
 }

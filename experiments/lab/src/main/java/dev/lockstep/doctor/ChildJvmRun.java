@@ -23,10 +23,10 @@ public final class ChildJvmRun implements ComparedRun {
     private static final int MAX_STARTS = 40;
 
     private static final Pattern RELEASE = Pattern.compile("(?m)^JAVA_VERSION=\"(\\d{1,3})");
-    private static final Pattern INHERITED =
-            Pattern.compile("--(add-(opens|exports|reads|modules)|enable-native-access)=.*|--enable-preview|-Xss.*"
+    private static final Pattern INHERITED = Pattern.compile(
+            "--(add-(opens|exports|reads|modules)|enable-native-access)=.*|--enable-preview|-Xss.*"
                     + "|-(ea|da|enableassertions|disableassertions)(:.*)?"
-                    + "|-D(lockstep\\.(continuations|callbackBudget)=|(?!lockstep\\.|com\\.sun\\.management\\.)).*");
+                    + "|-D(lockstep\\.(continuations|callbackBudget|callbackEffects)=|(?!lockstep\\.|com\\.sun\\.management\\.)).*");
     private static final long BYTES_PER_MEGABYTE = 1 << 20;
     private static final long MIN_MEGABYTES = 512;
 
