@@ -12,11 +12,14 @@ import static dev.lockstep.metric.Metrics.SUCCESS_RATIO;
 import static dev.lockstep.metric.Metrics.THROUGHPUT;
 import static java.time.Duration.ofMillis;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dev.lockstep.metric.MetricRecorder;
 import dev.lockstep.metric.Metrics;
 import dev.lockstep.metric.Request;
+import dev.lockstep.metric.Sent;
 import dev.lockstep.metric.Signal;
 import dev.lockstep.metric.Split;
 import dev.lockstep.protocol.ClientEvent;
@@ -30,6 +33,9 @@ import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.scenario.WindowResult;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,6 +43,9 @@ import java.util.SplittableRandom;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -49,6 +58,22 @@ class QueryOracleTest {
     private static final List<Metric> BUILT_IN = List.of(
             THROUGHPUT, FAILED, SUCCESS_RATIO, LATENCY_P50, LATENCY_P99, LATENCY_MEAN, LATENCY_MAX, MESSAGES, BYTES);
     private static final List<Metric> ADDITIVE = List.of(THROUGHPUT, OFFERED, MESSAGES, BYTES, SUCCESSES, INVOCATIONS);
+
+    private static final Signal<Request> MILLIS =
+            Signal.of(Request.class, Request::millis).in(Metric.Unit.MILLIS);
+    private static final Map<Metric, Metric> RESTATED = Map.of(
+            LATENCY_P50, MILLIS.percentile("ownP50", 50),
+            LATENCY_P99, MILLIS.percentile("ownP99", 99),
+            LATENCY_MEAN, MILLIS.statistic("ownMean", DoubleSummaryStatistics::getAverage),
+            LATENCY_MAX, MILLIS.statistic("ownMax", DoubleSummaryStatistics::getMax),
+            SUCCESS_RATIO, Signal.of(Request.class).share("ownSucceeded", Request::succeeded),
+            OFFERED, Signal.of(Request.class).rate("ownOffered"),
+            MESSAGES, Signal.of(Sent.class).sum("ownMessages"));
+    private static final Metric INVOCATION_RATE =
+            Signal.of(ClientEvent.Invoked.class).rate("ownInvocationRate");
+
+    /** The bins of both kinds of metric are 0.1 % wide. */
+    private static final double PRECISION = 0.003;
 
     static LongStream seeds() {
         return LongStream.rangeClosed(1, Long.getLong("scenarios", 30));
@@ -93,6 +118,65 @@ class QueryOracleTest {
                 .isEqualTo((double) plain.operations().invoked());
         assertThat(integral(periods, THROUGHPUT)).isCloseTo(sum(periods, SUCCESSES), within(1e-6));
         assertThat(integral(periods, OFFERED)).isCloseTo(sum(periods, INVOCATIONS), within(1e-6));
+    }
+
+    @Tag("ci")
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void aSignalThatRestatesABuiltInMetricEqualsIt(long seed) {
+        String yaml = generated(new SplittableRandom(seed));
+        Scenario scenario = ScenarioTree.parse(yaml).bind();
+        List<Metric> metrics = Stream.of(RESTATED.keySet(), RESTATED.values(), List.of(INVOCATION_RATE))
+                .flatMap(Collection::stream)
+                .sorted(Comparator.comparing(Metric::name))
+                .toList();
+        List<Split> splits = List.of(Split.NONE, Split.NONE.byKind(), Split.NONE.every(ofMillis(700)));
+        List<RecordedRuns> tables =
+                splits.stream().map(split -> new RecordedRuns(split, metrics)).toList();
+
+        record(Runner.prepare(scenario, seed), tables);
+
+        for (RecordedRuns table : tables) {
+            RESTATED.forEach(
+                    (builtIn, own) -> assertEqual(table.column(own), table.column(builtIn), own + " of " + yaml));
+        }
+        if (scenario.window() != null) {
+            assertEqual(tables.get(0).column(INVOCATION_RATE), tables.get(0).column(OFFERED), yaml);
+        }
+    }
+
+    @Tag("ci")
+    @Test
+    void requestsThatStillWaitCountInTheRunsOfAnExperiment() {
+        Metric p99 = MILLIS.percentile("ownP99", 99).lowerIsBetter();
+        Metric fast = Signal.of(Request.class)
+                .share("fast", request -> request.millis() <= 60)
+                .higherIsBetter();
+        Scenario stopped = Scenario.fromYaml("{protocol: raft, nodes: 3, workload: {openLoop: {rate: 100}},"
+                + " faults: [{crash: {nodes: 0-1, at: 5s}}], duration: 5900ms}");
+
+        DataTable table = Query.of(stopped, 1).table(LATENCY_P99, p99, fast);
+        ExperimentResult result = Experiment.of(stopped)
+                .measure(p99)
+                .threshold("ownP99<100ms")
+                .seeds(1, 1)
+                .run();
+
+        assertThat(table.column(p99)[0]).isGreaterThan(800).isCloseTo(table.column(LATENCY_P99)[0], within(3.0));
+        assertThat(table.column(fast)[0]).isBetween(0.7, 0.9);
+        assertThatThrownBy(result::assertPassed).hasMessageContaining("ownP99");
+    }
+
+    /** An absent value is NaN, and a lower bound is infinite. */
+    private static void assertEqual(double[] own, double[] builtIn, String description) {
+        assertThat(own).as(description).hasSameSizeAs(builtIn);
+        for (int row = 0; row < own.length; row++) {
+            if (Double.compare(own[row], builtIn[row]) != 0) {
+                assertThat(own[row])
+                        .as("row %d of %s", row, description)
+                        .isCloseTo(builtIn[row], withinPercentage(100 * PRECISION));
+            }
+        }
     }
 
     private static RunResult record(Run run, List<RecordedRuns> tables) {
