@@ -64,7 +64,7 @@ record Parameter(Axis axis, @Nullable ComputedAxis computed, Map<String, String>
             if (value instanceof Record) {
                 fields.put(
                         text(value),
-                        fields("", LockstepMapper.json().toTree(value)).toList());
+                        fields("", LockstepMapper.settings().toTree(value)).toList());
             }
         }
         Map<String, String> shortTexts = new LinkedHashMap<>();

@@ -278,7 +278,7 @@ public record Checks(
     /** Returns a copy that also checks an invariant of the user's, whose constructor takes this record. */
     public Checks withInvariant(Class<? extends Invariant> type, Record settings) {
         return with(new CustomInvariant(
-                type.getName(), (ObjectNode) LockstepMapper.json().toTree(settings)));
+                type.getName(), (ObjectNode) LockstepMapper.settings().toTree(settings)));
     }
 
     private Checks with(CustomInvariant added) {

@@ -53,6 +53,13 @@ public final class LockstepMapper {
         return Instances.JSON;
     }
 
+    /** Returns the JSON mapper for the settings of a user's class, whose sets and maps have the same order in every JVM. */
+    @Internal
+    public static LockstepMapper settings() {
+        Libraries.CORE.require();
+        return Instances.SETTINGS;
+    }
+
     /** Returns the YAML mapper. */
     public static LockstepMapper yaml() {
         Libraries.CORE.require();
@@ -64,6 +71,7 @@ public final class LockstepMapper {
     public static void clearCaches() {
         // before Jackson 2.19, a mapper cannot drop its deserializers
         Instances.JSON.mapper = Instances.JSON.factory.get();
+        Instances.SETTINGS.mapper = Instances.SETTINGS.factory.get();
         Instances.YAML.mapper = Instances.YAML.factory.get();
         TypeFactory.defaultInstance().clearCache();
     }
@@ -152,6 +160,18 @@ public final class LockstepMapper {
         }
     }
 
+    /** Serializes a value so that equal sets have the same text. Only the mapper for {@link #settings} sorts them. */
+    @Internal
+    public String writeWithSortedSets(Object value) {
+        try {
+            return mapper.writer()
+                    .withAttribute(StableOrder.SORTS_ALL_SETS, true)
+                    .writeValueAsString(value);
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException("cannot serialize " + value, e);
+        }
+    }
+
     /** Serializes a value or a tree without holding the whole text in memory. The writer is flushed and stays open. */
     @Internal
     public void write(Object value, Writer out) {
@@ -170,6 +190,9 @@ public final class LockstepMapper {
 
         static final LockstepMapper JSON = new LockstepMapper(
                 () -> configure(JsonMapper.builder().disable(JsonWriteFeature.ESCAPE_FORWARD_SLASHES)));
+        static final LockstepMapper SETTINGS =
+                new LockstepMapper(() -> JSON.factory.get().registerModule(new StableOrder()));
+
         static final LockstepMapper YAML = new LockstepMapper(() -> configure(YAMLMapper.builder(YAMLFactory.builder()
                         .stringQuotingChecker(new YamlQuotes())
                         .build())

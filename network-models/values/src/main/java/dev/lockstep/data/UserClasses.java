@@ -122,7 +122,7 @@ public final class UserClasses {
     /** Creates a record from its settings, which may be omitted if all have defaults. */
     public static <T> T bind(Class<T> type, @Nullable ObjectNode settings) {
         try {
-            return LockstepMapper.json()
+            return LockstepMapper.settings()
                     .bind(settings == null ? JsonNodeFactory.instance.objectNode() : settings, type);
         } catch (InvalidInputException e) {
             throw new IllegalArgumentException("settings." + e.getMessage(), e);

@@ -53,7 +53,7 @@ public record FieldAssignment(List<String> path, JsonNode value, String text) {
                 || value instanceof Collection<?>
                 || value instanceof Map<?, ?>
                 || (value != null && value.getClass().isArray())) {
-            JsonNode tree = LockstepMapper.json().toTree(value);
+            JsonNode tree = LockstepMapper.settings().toTree(value);
             return tree.isValueNode() ? tree.asText() : LockstepMapper.json().write(tree);
         }
         return String.valueOf(value);
