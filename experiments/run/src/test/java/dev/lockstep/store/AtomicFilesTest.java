@@ -7,10 +7,16 @@ import dev.lockstep.data.InvalidInputException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class AtomicFilesTest {
@@ -26,6 +32,47 @@ class AtomicFilesTest {
                 .hasMessage("file=" + file + " cannot be written: No space left on device");
         assertThat(file).hasContent("old");
         assertThat(names()).containsExactly("run.json");
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void aChainOfLinksAndTheModeOfItsTargetStay() throws IOException {
+        Path target =
+                Files.writeString(Files.createDirectory(folder.resolve("paper")).resolve("t.csv"), "old");
+        Files.setPosixFilePermissions(target, PosixFilePermissions.fromString("rw-------"));
+        Path inner = Files.createSymbolicLink(folder.resolve("paper/inner"), Path.of("t.csv"));
+        Path outer = Files.createSymbolicLink(folder.resolve("outer"), Path.of("paper/inner"));
+
+        AtomicFiles.write(outer, "new");
+
+        assertThat(outer).isSymbolicLink();
+        assertThat(inner).isSymbolicLink();
+        assertThat(target).hasContent("new");
+        assertThat(Files.getPosixFilePermissions(target)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void aDanglingLinkGetsItsTargetAndALoopIsRejected() throws IOException {
+        Path link = Files.createSymbolicLink(folder.resolve("link"), Path.of("new/t.csv"));
+        Path loop = Files.createSymbolicLink(folder.resolve("loop"), Path.of("loop"));
+
+        AtomicFiles.write(link, "new");
+
+        assertThat(link).isSymbolicLink();
+        assertThat(folder.resolve("new/t.csv")).hasContent("new");
+        assertThatThrownBy(() -> AtomicFiles.write(loop, "")).hasMessageContaining("form a loop");
+    }
+
+    @Test
+    void aFileSystemWithoutModesIsNoError() throws IOException {
+        try (FileSystem zip = FileSystems.newFileSystem(folder.resolve("a.zip"), Map.of("create", "true"))) {
+            Path file = Files.writeString(zip.getPath("/run.json"), "old");
+
+            AtomicFiles.write(file, "new");
+
+            assertThat(Files.readString(file)).isEqualTo("new");
+        }
     }
 
     @Test
