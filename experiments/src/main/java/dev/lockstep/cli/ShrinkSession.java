@@ -67,7 +67,8 @@ public final class ShrinkSession {
             if (!json) {
                 printSummary(shrunk, capsule.seed(), seconds);
             }
-            ShrunkFiles files = ShrunkFiles.write(file, shrunk.capsule().withRate(capsule.rate()), folder);
+            ShrunkFiles files = ShrunkFiles.write(
+                    file, shrunk.capsule().withRate(capsule.rate()), folder, session.files()::isInput);
             if (json) {
                 session.printJson(toJson(shrunk, files, seconds));
             } else {

@@ -3,6 +3,7 @@ package dev.lockstep.experiment;
 import dev.lockstep.calibration.fit.CostFitter;
 import dev.lockstep.calibration.fit.FitResult;
 import dev.lockstep.calibration.input.Measurements;
+import dev.lockstep.data.InputFiles;
 import dev.lockstep.report.FitReport;
 import dev.lockstep.scenario.Scenario;
 import java.nio.file.Path;
@@ -56,6 +57,7 @@ public final class CostFit {
 
     /** Writes the cost file. A scenario can refer to it if its name ends in {@code .yaml}. */
     public void write(Path file) {
+        InputFiles.requireKeptByModel(file);
         result.write(file);
     }
 

@@ -2,6 +2,7 @@ package dev.lockstep.scenario;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.data.InputFiles;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.TextFiles;
@@ -43,7 +44,7 @@ public final class MeasuredParts {
         }
         String file = find(file(name), document);
         try {
-            JsonNode tree = LockstepMapper.yaml().readTree(TextFiles.read("file", file));
+            JsonNode tree = LockstepMapper.yaml().readTree(TextFiles.read(InputFiles.MODEL, file));
             // users may add one kind of measurement to a file of the other kind
             boolean isPauses = tree.path("format").asText().equals(FormatHeader.PAUSES.name());
             JsonNode part = (isPauses ? FormatHeader.PAUSES : FormatHeader.COSTS)

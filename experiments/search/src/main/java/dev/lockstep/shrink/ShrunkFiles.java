@@ -10,6 +10,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Predicate;
 
 /**
  * The files written for a shrunk failure. Each of them reproduces the same run.
@@ -33,7 +34,13 @@ public record ShrunkFiles(Path capsule, Path scenario, Path test) {
      * @throws dev.lockstep.data.InvalidInputException if a file cannot be written
      */
     public static ShrunkFiles write(Path original, Capsule shrunk, Path directory) {
-        String run = run(original);
+        return write(original, shrunk, directory, file -> false);
+    }
+
+    /** Like {@link #write(Path, Capsule, Path)}, but chooses other names if the scenario would replace an input. */
+    public static ShrunkFiles write(Path original, Capsule shrunk, Path directory, Predicate<Path> isInput) {
+        String run = freeName(
+                run(original), name -> isInput.test(directory.resolve(FileNames.derived("", name, SUFFIX + ".yaml"))));
         Path capsule = directory.resolve(FileNames.derived(PREFIX, run, SUFFIX + ".json"));
         shrunk.writeTo(capsule);
         return write(capsule, directory.resolve(FileNames.derived("", run, SUFFIX + ".yaml")), run, shrunk);
@@ -43,11 +50,21 @@ public record ShrunkFiles(Path capsule, Path scenario, Path test) {
      * Writes the scenario and the test next to a capsule that is already shrunk.
      *
      * @param capsule the file of the capsule
+     * @param isInput whether a file must not be replaced
      * @throws dev.lockstep.data.InvalidInputException if a file cannot be written
      */
-    public static ShrunkFiles beside(Path capsule, Capsule shrunk) {
-        String run = run(capsule);
+    public static ShrunkFiles beside(Path capsule, Capsule shrunk, Predicate<Path> isInput) {
+        String run = freeName(
+                run(capsule), name -> isInput.test(capsule.resolveSibling(FileNames.derived("", name, ".yaml"))));
         return write(capsule, capsule.resolveSibling(FileNames.derived("", run, ".yaml")), run, shrunk);
+    }
+
+    private static String freeName(String run, Predicate<String> isTaken) {
+        String name = run;
+        for (int number = 2; isTaken.test(name); number++) {
+            name = run + "-" + number;
+        }
+        return name;
     }
 
     private static ShrunkFiles write(Path capsule, Path scenario, String run, Capsule shrunk) {

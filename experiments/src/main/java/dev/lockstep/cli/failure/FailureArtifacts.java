@@ -35,6 +35,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.function.LongFunction;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Shrinks the failures of an exploration, and writes the scenario, test and diagram of each. */
@@ -48,10 +49,12 @@ final class FailureArtifacts {
     private final ExplorationStore store;
     private final PrintStream messages;
     private final Shrinker shrinker;
+    private final Predicate<Path> isInput;
     private final Map<Path, String> continuations = new LinkedHashMap<>();
     private volatile boolean isStopped;
 
-    FailureArtifacts(ExplorationStore store, PrintStream messages, int workers) {
+    FailureArtifacts(ExplorationStore store, PrintStream messages, int workers, Predicate<Path> isInput) {
+        this.isInput = isInput;
         this.store = store;
         this.messages = messages;
         this.shrinker = new Shrinker(new ShrinkLimits(MAX_SHRINKING_RUNS, MAX_SHRINKING_TIME, workers));
@@ -147,7 +150,7 @@ final class FailureArtifacts {
      * they are skipped after an interrupt.
      */
     private Beside writeArtifacts(Path file, Capsule capsule) {
-        ShrunkFiles files = ShrunkFiles.beside(file, capsule);
+        ShrunkFiles files = ShrunkFiles.beside(file, capsule, isInput);
         if (isStopped) {
             return new Beside(files.scenario(), files.test(), null, null);
         }

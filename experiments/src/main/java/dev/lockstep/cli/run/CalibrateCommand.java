@@ -243,9 +243,10 @@ public final class CalibrateCommand extends Subcommand {
         }
     }
 
-    private static Path writableFile(String model) {
+    private Path writableFile(String model) {
         Path file = Path.of(MeasuredParts.file(model));
         OptionValues.requireWritable(file);
+        session.files().writes(file, "--name " + model);
         return file;
     }
 

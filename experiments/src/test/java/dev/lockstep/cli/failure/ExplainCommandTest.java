@@ -189,11 +189,28 @@ class ExplainCommandTest {
     }
 
     @Test
+    void aShrunkScenarioGetsANameThatIsNoInput() {
+        Run run = Runner.prepare(TwoLiars.scenario(), 3);
+        Capsule failed = Capsule.of(run, run.execute(ProgressListener.NONE));
+        Path capsule = failed.write(folder);
+        Path explored = ShrunkFiles.beside(capsule, failed, file -> false).scenario();
+        Path shrunk = ShrunkFiles.write(capsule, failed, folder).scenario();
+
+        assertThat(ShrunkFiles.beside(capsule, failed, explored::equals).scenario())
+                .exists()
+                .isNotEqualTo(explored);
+        assertThat(ShrunkFiles.write(capsule, failed, folder, shrunk::equals).scenario())
+                .exists()
+                .isNotEqualTo(shrunk);
+    }
+
+    @Test
     void aShrunkScenarioRunsWithItsSeed() {
         Run run = Runner.prepare(TwoLiars.scenario(), 3);
         Capsule failed = Capsule.of(run, run.execute(ProgressListener.NONE));
-        String scenario =
-                ShrunkFiles.beside(failed.write(folder), failed).scenario().toString();
+        String scenario = ShrunkFiles.beside(failed.write(folder), failed, file -> false)
+                .scenario()
+                .toString();
 
         assertThat(execute("run", scenario, "--out", folder.resolve("a").toString()))
                 .isEqualTo(ExitCode.FAILED);
