@@ -2,6 +2,7 @@ package dev.lockstep.measure;
 
 import static dev.lockstep.node.TimeUnits.ONE_SECOND_NANOS;
 
+import dev.lockstep.node.Internal;
 import java.util.List;
 import org.apache.commons.math3.stat.StatUtils;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +14,10 @@ import org.jspecify.annotations.Nullable;
  * @param variation the coefficient of variation of the per-second counts; 0 if no operation succeeded
  */
 public record HeldThroughput(double perSecond, double variation) {
+
+    /** The fewest whole seconds that have a sustained throughput. */
+    @Internal
+    public static final int MIN_SECONDS = 2;
 
     /** The fraction of seconds that may fall below the sustained throughput. */
     private static final double QUANTILE = 0.2;
@@ -28,7 +33,7 @@ public record HeldThroughput(double perSecond, double variation) {
     public static @Nullable HeldThroughput of(List<Long> perSecond, long fromNanos, long untilNanos) {
         int from = Math.toIntExact((fromNanos + ONE_SECOND_NANOS - 1) / ONE_SECOND_NANOS);
         int until = Math.min(perSecond.size(), Math.toIntExact(untilNanos / ONE_SECOND_NANOS));
-        if (until - from < 2) {
+        if (until - from < MIN_SECONDS) {
             return null;
         }
         double[] seconds = perSecond.subList(from, until).stream()
