@@ -87,11 +87,15 @@ public record Peers(
         return new Peers(newSelection, exponent, viewSize, graph);
     }
 
-    /** Returns a random policy for exploration: usually this one, occasionally a partial view or a ring. */
+    /** Returns a random policy for exploration: usually this one, occasionally a partial view, a ring or a graph. */
     @Internal
     public Peers varied(int fanOut, KeyedDraw draw) {
         if (graph != null || !draw.rarely("peers")) {
             return this;
+        }
+        if (draw.isBroad() && draw.happens("graph", 0.5)) {
+            return of(
+                    draw.oneOf("graph shape", List.copyOf(OverlayGraph.presets().values())));
         }
         return new Peers(
                 draw.oneOf("selection", List.of(Selection.PARTIAL, Selection.RING)),

@@ -340,6 +340,10 @@ public record RaftOptions(
         return guards;
     }
 
+    RaftOptions withGuards(GuardOptions other) {
+        return edited(draft -> draft.guards = other);
+    }
+
     private RaftOptions edited(Consumer<Draft> change) {
         Draft draft = new Draft(this);
         change.accept(draft);
@@ -380,7 +384,7 @@ public record RaftOptions(
         private RequestOptions requests;
         private List<Integer> witnesses;
         private QuiescenceOptions quiescence;
-        private final GuardOptions guards;
+        private GuardOptions guards;
 
         Draft(RaftOptions original) {
             electionTimeoutMin = original.electionTimeoutMin;

@@ -33,7 +33,54 @@ final class RandomFeatures {
         options = maybe("client timeout", options, this::clientTimeout);
         options = maybe("adaptive timeouts", options, this::adaptiveTimeouts);
         options = maybe("quiescence", options, this::quiescence);
-        return maybe("overload control", options, this::overloadControl);
+        options = maybe("overload control", options, this::overloadControl);
+        return draw.isBroad() ? addThoseOfPresets(options) : options;
+    }
+
+    /** Adds the features that exploration takes only from a preset. */
+    private RaftOptions addThoseOfPresets(RaftOptions plain) {
+        RaftOptions options = maybe("at most once", plain, this::atMostOnce);
+        options = maybe("guards", options, this::guards);
+        options = maybe(
+                "blocking snapshots",
+                options,
+                old -> old.withSnapshots(old.snapshots().withBlocking(true)));
+        ReplicationOptions own = options.replication();
+        return options.withReplication(new ReplicationOptions(
+                own.batchDelay(),
+                own.maxBatchEntries(),
+                own.maxBatchBytes(),
+                own.pipelineEntries(),
+                own.pipelineBytes(),
+                own.silentHeartbeats(),
+                own.parallelDiskWrite(),
+                own.pipelineMessages(),
+                own.exitOnLostLog() || draw.rarely("exit on lost log"),
+                own.separateConnections() || draw.rarely("separate connections"),
+                own.workerThreads() || draw.rarely("worker threads")));
+    }
+
+    private RaftOptions atMostOnce(RaftOptions options) {
+        RaftOptions attached = options.requests().forwarding() ? options : forwarding(options);
+        return attached.withRequests(attached.requests().withAtMostOnce(true));
+    }
+
+    /** The limits are so small that a short run exceeds them. */
+    private RaftOptions guards(RaftOptions options) {
+        if (!options.guards().equals(GuardOptions.NONE)) {
+            return options;
+        }
+        return options.withGuards(new GuardOptions(
+                draw.oneOf("reconfiguration", List.of(GuardOptions.Check.values())),
+                draw.oneOf("max learners", List.of(0, 1)),
+                draw.oneOf("learner share", List.of(0.0, 0.9)),
+                draw.oneOf("compact every", List.of(0, 1, 5)),
+                options.electionTimeoutMin().multipliedBy(draw.oneOf("compaction pause", List.of(0, 2))),
+                draw.oneOf("request bytes", List.of(0, 100)),
+                draw.oneOf("quota", List.of(0, 1_000)),
+                draw.oneOf("apply backlog", List.of(0, 1, 4)),
+                draw.oneOf("queued messages", List.of(0, 1)),
+                draw.oneOf("queued snapshots", List.of(0, 1))));
     }
 
     /** Enables a feature with low probability, unless it contradicts the scenario's own options. */

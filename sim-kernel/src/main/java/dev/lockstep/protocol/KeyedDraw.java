@@ -15,8 +15,12 @@ public final class KeyedDraw {
 
     private static final double RARELY = 0.1;
 
+    /** Features interact, so some broad samples have few and others many. */
+    private static final List<Double> BROAD_RARITIES = List.of(RARELY, 0.3, 0.5);
+
     private final long key;
     private final double rarity;
+    private final boolean isBroad;
 
     /**
      * Creates the source for one item.
@@ -27,18 +31,31 @@ public final class KeyedDraw {
      * @param number the index of the item among those of its kind, from 0
      */
     public KeyedDraw(long seed, String plan, String kind, int number) {
-        this(Mix.key(seed, ContentHash.hash(plan), ContentHash.hash(kind), number, 0), RARELY);
+        this(Mix.key(seed, ContentHash.hash(plan), ContentHash.hash(kind), number, 0), RARELY, false);
     }
 
-    private KeyedDraw(long key, double rarity) {
+    private KeyedDraw(long key, double rarity, boolean isBroad) {
         this.key = key;
         this.rarity = rarity;
+        this.isBroad = isBroad;
     }
 
     /** Returns a source of the same values, for which {@link #rarely} has this probability. */
     @Internal
     public KeyedDraw withRarity(double probability) {
-        return new KeyedDraw(key, probability);
+        return new KeyedDraw(key, probability, isBroad);
+    }
+
+    /** Returns a source of the same values for a caller with few runs, in which unusual features are more likely. */
+    @Internal
+    public KeyedDraw broad() {
+        return new KeyedDraw(key, Math.max(rarity, oneOf("rarity", BROAD_RARITIES)), true);
+    }
+
+    /** Returns whether to vary even the options that exploration keeps as the scenario sets them. */
+    @Internal
+    public boolean isBroad() {
+        return isBroad;
     }
 
     /** Returns 64 random bits. The same purpose always yields the same bits. */
@@ -61,7 +78,7 @@ public final class KeyedDraw {
         return Draws.happens(bits(purpose), probability);
     }
 
-    /** Returns true with probability 0.1, for enabling an unusual feature. Exploration raises it in some runs. */
+    /** Returns true with probability 0.1, for enabling an unusual feature. Exploration and properties raise it in some runs. */
     public boolean rarely(String purpose) {
         return happens("unusual " + purpose, rarity);
     }

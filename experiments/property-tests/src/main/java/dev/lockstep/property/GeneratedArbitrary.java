@@ -29,7 +29,7 @@ record GeneratedArbitrary<T>(Function<Random, T> generate, List<T> edges, Functi
         this(generate, List.of(simplest), value -> simplifier);
     }
 
-    private Shrinkable<T> shrinkable(T value) {
+    Shrinkable<T> shrinkable(T value) {
         return new ShrinkableValue<>(value, simplifiers.apply(value));
     }
 

@@ -11,6 +11,7 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Violation;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -27,7 +28,13 @@ final class Broken {
     static class Forgetful {
 
         @Property(seed = "1", shrinking = ShrinkingMode.FULL)
-        void noFaultsBreakSafety(@ForAll @Simulated(protocol = "raft-forgetful") Scenario scenario, @ForAll long seed) {
+        void noFaultsBreakSafety(
+                @ForAll
+                        @Simulated(
+                                protocol = "raft-forgetful",
+                                nodes = {3, 5})
+                        Scenario scenario,
+                @ForAll long seed) {
             Simulations.check(scenario, seed);
         }
     }
@@ -172,7 +179,7 @@ final class Broken {
     @Domain(LockstepDomain.class)
     static class Discarded {
 
-        @Property(tries = 1, seed = "4")
+        @Property(tries = 1, seed = "4", edgeCases = EdgeCasesMode.MIXIN)
         void crashesAnUnknownNode(@ForAll @Simulated(protocol = "echo", kinds = FaultKind.CRASH) Scenario scenario) {
             Simulations.check(
                     scenario.toBuilder()

@@ -13,6 +13,7 @@ import dev.lockstep.explore.guided.RunFamily;
 import dev.lockstep.explore.rounds.RoundsPlanner;
 import dev.lockstep.explore.store.CorpusStore;
 import dev.lockstep.fault.FaultType;
+import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.Scenario;
 import java.util.EnumSet;
 import java.util.List;
@@ -51,6 +52,16 @@ public enum StrategyName {
             CorpusStore store,
             @Nullable CombinationCoverage before,
             @Nullable RunFamily omitted) {
+        return on(start(given, all, false), store, before, omitted);
+    }
+
+    /** Returns {@link #GUIDED} for a caller whose few hundred runs must reach every feature. */
+    @Internal
+    public static Strategy broad(Scenario base, Pins pins) {
+        return GUIDED.on(start(base, pins, true), CorpusStore.NONE, null, null);
+    }
+
+    private static Start start(Scenario given, Pins all, boolean isBroad) {
         // controllers are fitted to each generated run, which a pin would undo
         Scenario controlled = all.only("controllers").applyTo(given, given);
         // so is an upgrade
@@ -58,7 +69,16 @@ public enum StrategyName {
         boolean hasUpgrade = UpgradeGenerator.hasUpgrade(overridden);
         Scenario base = hasUpgrade ? overridden : controlled;
         Pins pins = hasUpgrade ? all.except("overrides") : all;
-        ClusterGenerator clusters = new ClusterGenerator(base, pins.except("controllers"));
+        return new Start(base, new ClusterGenerator(base, pins.except("controllers"), isBroad));
+    }
+
+    /** The user's scenario, and the generator of its variations. */
+    private record Start(Scenario base, ClusterGenerator clusters) {}
+
+    private Strategy on(
+            Start start, CorpusStore store, @Nullable CombinationCoverage before, @Nullable RunFamily omitted) {
+        Scenario base = start.base;
+        ClusterGenerator clusters = start.clusters;
         if (this != RANDOM && this != EXHAUSTIVE) {
             clusters.requireAllowedFaults(type -> this != PRIORITIES || type == FaultType.DEGRADE);
         }

@@ -39,6 +39,7 @@ final class EpisodeGenerator {
     private static final int TRIAL_TIMEOUTS = 3;
     private static final int MEAN_EPISODE_TIMEOUTS = 6;
     private static final int FAILOVER_TIMEOUTS = 4;
+    private static final int BEHAVIOURS_PER_SERIES = 6;
     private static final int FAILOVER_ACTIONS = 24;
     private static final int ACTION_ATTEMPTS = 20;
     private static final int VALUE_BYTES = 20;
@@ -80,13 +81,19 @@ final class EpisodeGenerator {
         this.now = times.scale().shortest();
     }
 
-    /** Returns the faults and actions. Call this once, before {@link #times} and {@link #load}. */
-    FaultSchedule generate() {
+    /**
+     * Returns the faults and actions. Call this once, before {@link #times} and {@link #load}.
+     *
+     * @param isBroad whether a few dozen runs must reach every Byzantine behaviour
+     */
+    FaultSchedule generate(boolean isBroad) {
         advance(timeout.multipliedBy(2), HALF);
         readFraction = run.oneOf("first reads", List.of(0.0, HALF, HALF, 1.0));
         String leader = group.roles().leaderRole();
         boolean isBft = group.survivedByzantine() > 0;
-        if (isBft && leader != null && run.happens("Byzantine leader", 0.75)) {
+        if (isBroad && isBft && run.happens("series of behaviours", HALF)) {
+            seriesOfBehaviours();
+        } else if (isBft && leader != null && run.happens("Byzantine leader", 0.75)) {
             // a second trial would compromise a second replica
             trial(run, byzantine(run, NodeTarget.role(leader)));
         } else if (leader != null && isContested(run, group)) {
@@ -190,6 +197,28 @@ final class EpisodeGenerator {
             act(part(run, "contested", i), now.plus(after), kind -> true);
         }
         advance(lasts, HALF);
+    }
+
+    /**
+     * Gives one replica a series of Byzantine behaviours, each during a failover and the catch-up after it. Many attack
+     * messages that are sent only then.
+     */
+    private void seriesOfBehaviours() {
+        // where leadership rotates, the second replica is the first to take over
+        NodeTarget faulty = run.happens("second replica", HALF) ? replicas.get(1) : run.oneOf("faulty", replicas);
+        for (int i = 0; i < BEHAVIOURS_PER_SERIES; i++) {
+            KeyedDraw draw = part(run, "behaviour", i);
+            Duration from = now;
+            Duration outage = timeout.multipliedBy(TRIAL_TIMEOUTS);
+            NodeTarget absent = replica(draw, "absent", 0.85);
+            faults.add(
+                    draw.happens("restarts", 0.3)
+                            ? catalog.crashOrKill(draw, "absent", absent, now, outage)
+                            : new LinkFault.Isolate(absent, now, outage));
+            advance(outage.plus(timeout), HALF);
+            faults.add(byzantine(draw, faulty).during(from, now.minus(from)));
+        }
+        trial(run, byzantine(run, faulty));
     }
 
     /** Returns the types that were sent at least half as often as the most frequent one. */

@@ -36,6 +36,7 @@ final class OptionGenerator {
                 }
             }
             next = new KeyedDraw(draw.bits("options"), "explore", "options", attempt);
+            next = draw.isBroad() ? next.broad() : next;
         }
         return base.options();
     }

@@ -67,10 +67,11 @@ public final class ShortRunGenerator {
         if (cluster.clients() > 0 && !clusters.pins().has("workload")) {
             settings.putAll(ShortLoad.settings(clusters, cluster));
         }
-        // an action may remove the server of a client that has a generated timeout
+        // an action may remove the server of a client that has a generated timeout, which only liveness forbids
+        boolean mayFailOperations = clusters.isBroad() && !generated.isLive();
         if (cluster.clients() > 0
                 && group.survivesRandomActions()
-                && (FaultSchedule.isAdministered(draw) || !group.clientsGiveUp())) {
+                && (FaultSchedule.isAdministered(draw) || !group.clientsGiveUp() || mayFailOperations)) {
             settings.put(Setting.ADMINISTRATION, List.of(false, true));
         }
         if (!OptionGenerator.liveOptions(clusters, group).isEmpty()) {
