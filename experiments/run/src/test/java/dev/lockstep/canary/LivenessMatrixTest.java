@@ -238,6 +238,18 @@ class LivenessMatrixTest {
                 }));
     }
 
+    @Test
+    @Tag("full")
+    void aLongTailDoesNotExcuseAnOutageOfMostOfTheRun() {
+        String tail = "duration=60s; network.ordering=DATAGRAM; network.model={type: "
+                + LongTail.Frequent.class.getName() + "}";
+
+        assertThat(Runner.run(scenario(tail), 1).status()).isEqualTo(PASSED);
+        assertThat(Runner.run(scenario(tail + "; options={victims: ALL, from: 5s, until: 40s}"), 1)
+                        .undecided())
+                .anyMatch(open -> open.text().contains("succeeded for over 30s"));
+    }
+
     /** With its default timeouts, the bound of Raft is over a minute. */
     @TestFactory
     Stream<DynamicTest> aLongOutageWithinTheBoundOfTheProtocolDoesNotPass() {

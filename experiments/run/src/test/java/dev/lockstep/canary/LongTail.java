@@ -17,6 +17,20 @@ record LongTail(boolean stalls, Duration maxDelay) implements LinkModel {
         return List.of(model.formatted(false, "2s"), model.formatted(false, "1h"), model.formatted(true, "2s"));
     }
 
+    /** A tail that is frequent enough to raise the limit of a pass beyond a minute. */
+    record Frequent() implements LinkModel {
+
+        @Override
+        public long delayNanos(Link link) {
+            return link.random("delay") < 0.004 ? maxDelay().toNanos() : 0;
+        }
+
+        @Override
+        public Duration maxDelay() {
+            return Duration.ofSeconds(6);
+        }
+    }
+
     @Override
     public long delayNanos(Link link) {
         if (stalls) {
