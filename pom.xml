@@ -631,6 +631,8 @@
                 <exclude>dev/lockstep/byzantine/SeenSignatures*</exclude>
                 <!-- Its thread-local allocator exists only on real threads. -->
                 <exclude>dev/lockstep/node/Payloads.class</exclude>
+                <!-- It reads the property that raises its limit, and searches methods by name. -->
+                <exclude>dev/lockstep/machine/EffectLimit.class</exclude>
               </excludes>
             </configuration>
           </execution>

@@ -87,6 +87,7 @@ class ForwardingTest {
                     "ApplicationCheck.(examined|undecided) .*",
                     "asks its delegate once the required events have occurred"),
             new Exemption("ApplicationCheck.isDeferrable .*", "delivery reads the injected faults"),
+            new Exemption("FrozenClock.Watcher.observe .*", "exists to replace the time"),
             new Exemption(
                     "AssertionEvent.AssertionFailed.isProgress .*",
                     "carries an event as its details, and does not stand in for it"),

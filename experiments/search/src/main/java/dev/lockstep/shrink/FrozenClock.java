@@ -70,6 +70,11 @@ final class FrozenClock {
         }
 
         @Override
+        public boolean isDeferrable() {
+            return invariant.isDeferrable();
+        }
+
+        @Override
         public void observe(long timeNanos, int node, ProtocolEvent event) {
             try {
                 if (!hasEnded) {
