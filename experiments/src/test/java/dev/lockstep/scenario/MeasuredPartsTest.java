@@ -77,6 +77,17 @@ class MeasuredPartsTest {
     }
 
     @Test
+    void heavierCallbacksOfClientsCauseMoreCollections() {
+        String collector = "process.collector={everyCallbacks: 1000000, lasts: 100ms, clientWeight: %d}";
+
+        RunResult light = Runner.run(busy("clients=1", THINKING, process(8, "0s"), collector.formatted(1)), 1);
+        RunResult heavy = Runner.run(busy("clients=1", THINKING, process(8, "0s"), collector.formatted(250_000)), 1);
+
+        assertThat(light.wholeRunLatency().p50Millis()).isLessThan(50);
+        assertThat(heavy.wholeRunLatency().p50Millis()).isGreaterThan(50);
+    }
+
+    @Test
     void recordedPausesComeAsOftenAsTheyDidAndToEachReplicaAtItsOwnTimes() {
         long tickNanos = 1_000_000;
         Pauses pauses = Pauses.fromRecorded(
