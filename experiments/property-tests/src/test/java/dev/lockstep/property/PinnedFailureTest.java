@@ -41,7 +41,7 @@ class PinnedFailureTest {
     @TempDir
     private Path directory;
 
-    enum Flaw {
+    public enum Flaw {
         NONE,
         UNDECIDED,
         /** The first two responses arrive in the wrong order. */
@@ -57,7 +57,7 @@ class PinnedFailureTest {
         OLDEST_FIRST
     }
 
-    record Settings(Flaw flaw) {}
+    public record Settings(Flaw flaw) {}
 
     /** Throws under other names than its own. */
     static final class Responses implements Invariant {
@@ -184,6 +184,16 @@ class PinnedFailureTest {
         Scenario tight = echo(flaw, 1);
 
         assertThat(replay(pinned(tight, violation(tight))).outcome()).isEqualTo(Outcome.HELD);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"DEADLINE, HELD", "ORDER, SEED"})
+    void aProtocolsOwnInvariantFailsThroughOtherSeedsUnlessItIsADeadline(Flaw flaw, Outcome expected) {
+        Scenario scenario = Scenario.fromYaml("{protocol: echo-checked, options: {flaw: " + flaw
+                + "}, nodes: 6, duration: 100ms, clients: 1, " + NETWORK
+                + ", workload: {closedLoop: {outstanding: 2, thinkTime: 0s, start: 0s}}}");
+
+        assertThat(replay(pinned(scenario, violation(scenario))).outcome()).isEqualTo(expected);
     }
 
     @ParameterizedTest

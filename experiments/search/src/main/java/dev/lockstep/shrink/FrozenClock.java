@@ -6,15 +6,15 @@ import dev.lockstep.data.RecordCopy;
 import dev.lockstep.groups.GroupIds;
 import dev.lockstep.host.Observer;
 import dev.lockstep.node.ProtocolEvent;
-import dev.lockstep.scenario.InvariantClasses;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
- * Repeats a run in which an invariant of {@code checks.custom} failed, and shows it every event at time 0. Such an
+ * Repeats a run in which an invariant failed, and shows it every event at time 0. An
  * invariant does not declare its deadlines, but it cannot miss one while its clock stands still.
  */
 final class FrozenClock {
@@ -25,19 +25,18 @@ final class FrozenClock {
     /**
      * Executes the run.
      *
-     * @param entries the indexes of the invariants in {@code checks.custom}; without any, nothing runs
+     * @param suspects the invariants that may have failed; without any, nothing runs
      */
-    FrozenClock(Scenario scenario, long seed, List<Integer> entries, ProgressListener progress) {
-        if (entries.isEmpty()) {
+    FrozenClock(Scenario scenario, long seed, List<Supplier<Invariant>> suspects, ProgressListener progress) {
+        if (suspects.isEmpty()) {
             return;
         }
-        InvariantClasses classes = InvariantClasses.of(scenario);
         GroupIds groups = GroupIds.of(scenario.groups(), scenario.cluster());
-        List<Watcher> watchers = entries.stream()
-                .map(index -> new Watcher(groups.perGroup(group -> classes.create(index, groups.one()))))
+        List<Watcher> watchers = suspects.stream()
+                .map(suspect -> new Watcher(groups.perGroup(group -> suspect.get())))
                 .toList();
         Scenario unchecked = scenario.toBuilder()
-                .checks(RecordCopy.with(scenario.checks(), "custom", null))
+                .checks(RecordCopy.with(RecordCopy.with(scenario.checks(), "custom", null), "invariants", false))
                 .unvalidated();
         Run run = Runner.prepare(unchecked, seed, List.<Observer>copyOf(watchers));
         run.findViolation(progress);

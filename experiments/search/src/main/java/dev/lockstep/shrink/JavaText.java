@@ -36,6 +36,15 @@ final class JavaText {
         return blocks.size() == 1 ? blocks.get(0) : "String.join(\"\", " + String.join(", ", blocks) + ")";
     }
 
+    /** Returns a string literal with this value. */
+    static String literal(String text) {
+        StringBuilder source = new StringBuilder("\"");
+        for (int i = 0; i < text.length(); i++) {
+            source.append(text.charAt(i) == '"' ? "\\\"" : escaped(text.charAt(i)));
+        }
+        return source.append('"').toString();
+    }
+
     private static List<String> sourceLines(String line) {
         List<String> lines = new ArrayList<>();
         StringBuilder source = new StringBuilder();

@@ -8,6 +8,7 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.scenario.checks.ViolatedCheck;
 import dev.lockstep.store.Capsule;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -59,7 +60,7 @@ public record OtherSeeds(int tried, @Nullable Capsule failure, String remark) {
                 continue;
             }
             if (isSameFailure(found, capsule.violation()) && check.isSafety(found)) {
-                FrozenClock frozen = new FrozenClock(scenario, run.seed(), check.customEntries(), progress);
+                FrozenClock frozen = new FrozenClock(scenario, run.seed(), check.suspects(), progress);
                 events += frozen.events();
                 if (!frozen.hidesViolation()) {
                     return new OtherSeeds(tried, Capsule.of(run, found), "");
@@ -70,6 +71,17 @@ public record OtherSeeds(int tried, @Nullable Capsule failure, String remark) {
             }
         }
         return new OtherSeeds(tried, null, remark);
+    }
+
+    /** Returns whether a test may run further seeds of a capsule that still fails, and require that none fails alike. */
+    static boolean applyTo(Capsule capsule) {
+        Scenario scenario = capsule.resolvedScenario();
+        if (capsule.showsAssertion() || scenario.deployment().capabilities().isExpensive()) {
+            return false;
+        }
+        ViolatedCheck check = new ViolatedCheck(scenario, capsule.violation(), List.of());
+        return check.isSafety(capsule.violation())
+                && !new FrozenClock(scenario, capsule.seed(), check.suspects(), ProgressListener.NONE).hidesViolation();
     }
 
     private static OtherSeeds skipped(String reason) {

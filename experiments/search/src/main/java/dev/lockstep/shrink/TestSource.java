@@ -44,6 +44,18 @@ record TestSource(String className, String text) {
     /** Servers without clients may have no check that could pass. */
     private static final String NONE_UNDECIDED = "assertEquals(List.of(), result.undecided());";
 
+    private static final String OTHER_SEEDS = """
+            // Any edit can change the random values, and so hide the bug from one seed.
+            long events = result.events();
+            for (int i = 1; i <= %d && events < %d; i++) {
+                RunResult other = Runner.run(scenario, result.seed() + i);
+                events += other.events();
+                assertEquals(
+                        List.of(),
+                        other.violations().stream().filter(found -> found.invariant().equals(%s)).toList(),
+                        "seed " + other.seed());
+            }""";
+
     private static final String TEXT = """
         import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -63,7 +75,7 @@ record TestSource(String className, String text) {
                 RunResult result = Runner.run(scenario, %dL);
 
                 assertEquals(List.of(), result.violations());
-                %s
+                %s%s
             }
         }
         """;
@@ -95,7 +107,14 @@ record TestSource(String className, String text) {
                         methodName(check, kinds(scenario)),
                         yaml,
                         capsule.seed(),
-                        mayPassNone ? NONE_UNDECIDED : needsHealing ? PASSED_ONCE_HEALED : ALL_PASSED));
+                        mayPassNone ? NONE_UNDECIDED : needsHealing ? PASSED_ONCE_HEALED : ALL_PASSED,
+                        OtherSeeds.applyTo(capsule) ? otherSeeds(check) : ""));
+    }
+
+    private static String otherSeeds(String check) {
+        String loop = String.format(
+                Locale.ROOT, OTHER_SEEDS, OtherSeeds.MAX_SEEDS, OtherSeeds.MAX_EVENTS, JavaText.literal(check));
+        return "\n\n" + loop.indent(8).stripTrailing();
     }
 
     private static String className(String run) {

@@ -6,6 +6,7 @@ import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.Violation;
 import dev.lockstep.store.Capsule;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -36,6 +37,15 @@ class TestSourceTest {
                         "result.violations()",
                         ".fault(Faults.at(scenario.duration()).heal())",
                         "assertEquals(CheckStatus.PASSED, healed.status()");
+    }
+
+    @Test
+    void onlyASafetyViolationIsSoughtWithFurtherSeeds() {
+        Run run = Runner.prepare(Scenario.fromYaml(STALE_READ.formatted("")), 1);
+        Capsule late = Capsule.of(run, new Violation("progress", "late", 5, 5, 0));
+
+        assertThat(source("")).contains("Runner.run(scenario, result.seed() + i)", "equals(\"linearizability\")");
+        assertThat(TestSource.of("late", late, Path.of("")).text()).doesNotContain("result.seed() + i");
     }
 
     @Test

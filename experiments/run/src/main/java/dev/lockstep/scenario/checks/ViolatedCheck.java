@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -39,8 +40,7 @@ public final class ViolatedCheck {
     private final Violation violation;
     private final List<CheckResult> results;
     private final Deployment<?> group;
-    private final List<Invariant> ofProtocol;
-    private final List<Invariant> custom;
+    private final List<Invariant> invariants;
     private final Optional<String> property;
     private final List<String> names;
 
@@ -54,13 +54,19 @@ public final class ViolatedCheck {
         this.violation = violation;
         this.results = results;
         this.group = Deployment.ofOneGroup(scenario);
-        this.ofProtocol = scenario.checks().invariants() ? group.invariants() : List.of();
-        InvariantClasses classes = InvariantClasses.of(scenario);
-        this.custom = IntStream.range(0, classes.types().size())
-                .mapToObj(index -> classes.create(index, group.cluster()))
-                .toList();
+        this.invariants = newInvariants();
         this.property = propertyOf(violation);
         this.names = property.map(this::listedAs).orElse(List.of());
+    }
+
+    /** Creates the invariants of the protocol and of {@code checks.custom} for one group. */
+    private List<Invariant> newInvariants() {
+        List<Invariant> all = new ArrayList<>(scenario.checks().invariants() ? group.invariants() : List.of());
+        InvariantClasses classes = InvariantClasses.of(scenario);
+        for (int index = 0; index < classes.types().size(); index++) {
+            all.add(classes.create(index, group.cluster()));
+        }
+        return all;
     }
 
     private static Optional<String> propertyOf(Violation violation) {
@@ -81,8 +87,7 @@ public final class ViolatedCheck {
     }
 
     private List<String> checks(Predicate<PropertyNames> condition) {
-        List<Invariant> all = new ArrayList<>(ofProtocol);
-        all.addAll(custom);
+        List<Invariant> all = new ArrayList<>(invariants);
         Duration hop = scenario.checks().synchronousHop();
         if (hop != null) {
             Synchrony synchrony = new Synchrony(Duration.ZERO, hop);
@@ -128,18 +133,17 @@ public final class ViolatedCheck {
                 found.node() < 0 && found.timeNanos() >= scenario.duration().toNanos();
         return !isAtEnd
                 && Stream.concat(
-                                Stream.concat(ofProtocol.stream(), custom.stream())
-                                        .map(Invariant::name),
+                                invariants.stream().map(Invariant::name),
                                 Stream.of(AssertionsCheck.NAME, MutualExclusion.NAME, Delivery.NAME))
                         .anyMatch(names::contains);
     }
 
-    /** Returns the indexes of the entries of {@code checks.custom} that may have found the violation. */
-    public List<Integer> customEntries() {
-        return IntStream.range(0, custom.size())
+    /** Returns a factory for each invariant that may have found the violation. Its instances check one group. */
+    public List<Supplier<Invariant>> suspects() {
+        return IntStream.range(0, invariants.size())
                 .filter(index -> violation.isOfCheck()
-                        && names.contains(custom.get(index).name()))
-                .boxed()
+                        && names.contains(invariants.get(index).name()))
+                .<Supplier<Invariant>>mapToObj(index -> () -> newInvariants().get(index))
                 .toList();
     }
 }
