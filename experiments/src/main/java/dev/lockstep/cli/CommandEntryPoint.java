@@ -7,7 +7,6 @@ import dev.lockstep.runner.EntryPoint;
 import dev.lockstep.runner.StudyRunner;
 import dev.lockstep.runner.StudyTask;
 import dev.lockstep.scenario.ConsoleProgress;
-import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.store.DirectoryLock;
 import dev.lockstep.sweep.Cell;
@@ -37,7 +36,7 @@ public final class CommandEntryPoint implements EntryPoint {
     }
 
     @Override
-    public ProgressListener begin(StudyTask.Plan plan) {
+    public ConsoleProgress begin(StudyTask.Plan plan) {
         recorder = session.startRecording(plan.name(), plan.runs() == 0 ? null : plan.runs());
         session.printSetUp(plan.setUp());
         if (session.isJson()) {

@@ -143,7 +143,7 @@ public final class Exploration {
         HuntPlan plan = new HuntPlan(
                 scenario, system.pins(assignments), StrategyName.GUIDED, seeds, null, HuntPlan.USUAL_DEPTH, 0, workers);
         ConsoleProgress progress = new ConsoleProgress("explore " + scenario.name());
-        progress.reached(0, runs, 0);
+        progress.simulating(List.of(scenario), runs).reached(0, runs, 0);
         Hunt hunt = progress.during(() ->
                 Hunter.of(plan, Trail.NONE, new UntilFailure(progress, runs)).run());
         if (!hunt.findings().isEmpty()) {

@@ -54,7 +54,8 @@ public final class FailureHook implements AroundPropertyHook, AroundTryHook {
     public PropertyExecutionResult aroundProperty(PropertyLifecycleContext context, PropertyExecutor property) {
         String owner = context.containerClass().getSimpleName() + "."
                 + context.targetMethod().getName();
-        RunningProperty current = new RunningProperty(owner, context.targetMethod());
+        RunningProperty current = new RunningProperty(
+                owner, context.targetMethod(), context.attributes().tries().orElse(0));
         running.put(context.targetMethod(), current);
         PropertyExecutionResult result;
         try {

@@ -202,7 +202,7 @@ class ExploredSpaceTest {
     }
 
     private RunningProperty property(String name) {
-        return new RunningProperty(name, method(name));
+        return new RunningProperty(name, method(name), 0);
     }
 
     private static Simulated annotation(String name) {

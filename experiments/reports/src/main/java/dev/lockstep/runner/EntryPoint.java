@@ -2,7 +2,7 @@ package dev.lockstep.runner;
 
 import dev.lockstep.recording.Recorder;
 import dev.lockstep.report.Outcome;
-import dev.lockstep.scenario.ProgressListener;
+import dev.lockstep.scenario.ConsoleProgress;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.store.DirectoryLock;
 import java.nio.file.Path;
@@ -13,8 +13,8 @@ import java.util.function.Supplier;
 /** What differs between a command and a Java program that run the same study. */
 public interface EntryPoint {
 
-    /** Announces a study, and returns the listener for the number of its runs. */
-    ProgressListener begin(StudyTask.Plan plan);
+    /** Announces a study, and returns its progress line. */
+    ConsoleProgress begin(StudyTask.Plan plan);
 
     /** Executes the work of a study, and calls {@code stop} if the user interrupts it. */
     Outcome execute(Supplier<Outcome> work, Runnable stop);

@@ -6,7 +6,6 @@ import dev.lockstep.page.Tone;
 import dev.lockstep.recording.Recorder;
 import dev.lockstep.report.Outcome;
 import dev.lockstep.scenario.ConsoleProgress;
-import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.store.Capsule;
@@ -31,7 +30,7 @@ public final class JavaEntryPoint implements EntryPoint {
     }
 
     @Override
-    public ProgressListener begin(StudyTask.Plan plan) {
+    public ConsoleProgress begin(StudyTask.Plan plan) {
         progress = new ConsoleProgress(kind + " " + plan.name());
         return progress;
     }

@@ -50,6 +50,19 @@ class NoteReportTest {
     }
 
     @Test
+    void percentilesOfFewRequestsShowTheirNumberAndHowToGetMore() {
+        String load = "protocol: gossip, duration: 8s, workload: {openLoop: {arrivals: CONSTANT, rate: %d}}";
+        NoteCounts few = counts(load.formatted(2));
+
+        assertThat(new NoteReport(few).notes())
+                .singleElement()
+                .asString()
+                .matches("note: p99 is the slowest of only \\d+ requests .*raise duration or workload.openLoop.rate");
+        assertThat(few.notes().get(0).values().getMax()).isBetween(6.0, 14.0);
+        assertThat(counts(load.formatted(40)).notes()).isEmpty();
+    }
+
+    @Test
     void aStoredNoteOfADeletedKindIsReadAndOmitted() {
         assertThat(stored(List.of(new RunNote(Kind.RETRY_BEFORE_ELECTION, "retryTimeout=2s", 0)))
                         .all())

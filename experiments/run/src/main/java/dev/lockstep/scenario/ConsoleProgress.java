@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * The progress line of all long work. A terminal redraws it every second. Other streams, such as the consoles of IDEs and
  * Surefire, get whole lines at growing intervals. Thread-safe.
  *
- * <p>The remaining time is shown only once a tenth of the work is done and the projected total time has stayed within 20 % for
- * the second half of the time so far.
+ * <p>The line has the {@link RemainingTime} if the total is known. Work that may take over a minute also names, once, the
+ * settings that drive its cost.
  */
 @Internal
 public final class ConsoleProgress implements ProgressListener, AutoCloseable {
@@ -39,7 +39,7 @@ public final class ConsoleProgress implements ProgressListener, AutoCloseable {
     /** Below the time after which CI services cancel a silent job. */
     private static final long MAX_INTERVAL_NANOS = 60 * ONE_SECOND_NANOS;
 
-    private static final double TOLERANCE = 0.2;
+    private static final long LONG_WORK_NANOS = 60 * ONE_SECOND_NANOS;
     private static final String ERASE_LINE = "\r\033[K";
 
     /** A line that wraps cannot be erased. */
@@ -65,10 +65,14 @@ public final class ConsoleProgress implements ProgressListener, AutoCloseable {
 
     private long runEndNanos;
 
-    // times since the start
+    /** The time of the next line, since the start. */
     private long dueNanos;
-    private double projectedNanos;
-    private long projectedSinceNanos;
+
+    private final RemainingTime remaining = new RemainingTime();
+    private final WorkMeter work = new WorkMeter();
+    private List<Scenario> scenarios = List.of();
+    private long plannedRuns;
+    private boolean hasNamedCost;
 
     private boolean isDrawn;
 
@@ -89,6 +93,18 @@ public final class ConsoleProgress implements ProgressListener, AutoCloseable {
         this.clockNanos = clockNanos;
         this.startNanos = clockNanos.getAsLong();
         this.dueNanos = isTerminal ? ONE_SECOND_NANOS : MIN_INTERVAL_NANOS;
+    }
+
+    /** Sets the scenarios of the work, and the number of its runs, which is 0 if it is not known. */
+    public synchronized ConsoleProgress simulating(List<Scenario> simulated, long runs) {
+        scenarios = simulated;
+        plannedRuns = runs;
+        return this;
+    }
+
+    /** Returns a meter that, once work is planned in it, determines the remaining time instead of the position. */
+    public WorkMeter work() {
+        return work;
     }
 
     /** Runs an action whenever the work polls. It may cancel the work. */
@@ -196,16 +212,14 @@ public final class ConsoleProgress implements ProgressListener, AutoCloseable {
 
     private synchronized void tick() {
         long elapsedNanos = clockNanos.getAsLong() - startNanos;
-        double projection = elapsedNanos / fraction();
-        if (!Double.isFinite(projection) || Math.abs(projection - projectedNanos) > TOLERANCE * projectedNanos) {
-            projectedNanos = Double.isFinite(projection) ? projection : 0;
-            projectedSinceNanos = elapsedNanos;
-        }
+        remaining.record(elapsedNanos, fraction());
         if (elapsedNanos < dueNanos || (done < 0 && detail.isEmpty() && runEndNanos == 0)) {
             return;
         }
-        String line =
-                String.format(Locale.ROOT, "after %,d s: %s", elapsedNanos / ONE_SECOND_NANOS, state(elapsedNanos));
+        if (elapsedNanos >= MIN_INTERVAL_NANOS && !remaining.endsWithin(LONG_WORK_NANOS)) {
+            nameCost();
+        }
+        String line = String.format(Locale.ROOT, "after %,d s: %s", elapsedNanos / ONE_SECOND_NANOS, state());
         if (isTerminal) {
             dueNanos = elapsedNanos + ONE_SECOND_NANOS;
             isDrawn = true;
@@ -217,23 +231,30 @@ public final class ConsoleProgress implements ProgressListener, AutoCloseable {
         out.flush();
     }
 
+    private void nameCost() {
+        if (!hasNamedCost && !scenarios.isEmpty()) {
+            hasNamedCost = true;
+            erase();
+            out.println("lockstep: " + task + ": the cost grows with " + RunCost.drivers(scenarios, plannedRuns));
+        }
+    }
+
     /** Returns the fraction of the work that is done, or 0 if that is not known. */
     private double fraction() {
-        if (total == 1 && done == 0 && runEndNanos > 0) {
+        if (work.isPlanned()) {
+            return work.fraction();
+        } else if (total == 1 && done == 0 && runEndNanos > 0) {
             return (double) runNanos / runEndNanos;
         }
         return done > 0 && done <= total ? (double) done / total : 0;
     }
 
-    private String state(long elapsedNanos) {
+    private String state() {
         List<String> parts = new ArrayList<>();
         if (done >= 0) {
             parts.add(position());
         }
-        double fraction = fraction();
-        if (fraction >= 0.1 && fraction < 1 && projectedSinceNanos <= elapsedNanos / 2) {
-            parts.add("about " + rounded(Math.max(ONE_SECOND_NANOS, elapsedNanos / fraction - elapsedNanos)) + " left");
-        }
+        remaining.text().ifPresent(parts::add);
         if (runEndNanos > 0) {
             parts.add("a run is at " + seconds(runNanos, runEndNanos));
         }
@@ -259,14 +280,5 @@ public final class ConsoleProgress implements ProgressListener, AutoCloseable {
         String number = "%,." + decimals + "f";
         return String.format(
                 Locale.ROOT, number + " of " + number + " s", nanos / ONE_SECOND_NANOS, endNanos / ONE_SECOND_NANOS);
-    }
-
-    /** Returns a duration in the smallest unit that needs at most two digits, such as {@code 12 min}. */
-    private static String rounded(double nanos) {
-        double seconds = nanos / ONE_SECOND_NANOS;
-        if (seconds < 100) {
-            return Math.round(seconds) + " s";
-        }
-        return seconds < 100 * 60 ? Math.round(seconds / 60) + " min" : Math.round(seconds / 3_600) + " h";
     }
 }

@@ -66,6 +66,7 @@ public final class NoteCounts {
         }
         faults.add(cell, run.faults());
         run.all().stream().filter(note -> !omitted.contains(note.kind())).forEach(note -> count(cell, note));
+        run.fewRequests().filter(note -> !omitted.contains(note.kind())).ifPresent(note -> count(cell, note));
         WindowResult window = run.window();
         if (window != null && window.wholeRun()) {
             emptyWindows++;

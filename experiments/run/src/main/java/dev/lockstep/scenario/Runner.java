@@ -19,13 +19,16 @@ public final class Runner {
     private Runner() {}
 
     /**
-     * Runs a scenario to its end or to the first violation. A violation is reported in the result, not thrown.
+     * Runs a scenario to its end or to the first violation. A violation is reported in the result, not thrown. After ten
+     * seconds, the run reports its progress on standard error; {@link #prepare} gives one that does not.
      *
      * @param seed determines all randomness in the run
      * @throws RunFailedException if a model or the kernel threw an exception
      */
     public static RunResult run(Scenario scenario, long seed) {
-        return prepare(scenario, seed).execute(ProgressListener.NONE);
+        ConsoleProgress progress =
+                new ConsoleProgress("run " + scenario.name(), ConsoleProgress.Unit.VIRTUAL_TIME, System.err, false);
+        return prepare(scenario, seed).execute(progress.simulating(List.of(scenario), 1));
     }
 
     /**

@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongUnaryOperator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ConsoleProgressTest {
 
@@ -36,24 +38,68 @@ class ConsoleProgressTest {
     }
 
     @Test
-    void steadyWorkGetsARemainingTimeOnceATenthIsDone() {
-        assertThat(linesOf(30, 150, time -> time))
+    void steadyWorkGetsARemainingTimeInItsFirstLine() {
+        assertThat(linesOf(20, 1_500, time -> time))
                 .containsExactly(
-                        "lockstep: sweep, after 10 s: 10 of 150 runs",
-                        "lockstep: sweep, after 20 s: 20 of 150 runs, about 2 min left",
-                        "lockstep: sweep, after 30 s: 30 of 150 runs, about 2 min left");
+                        "lockstep: sweep, after 10 s: 10 of 1,500 runs, about 25 min left",
+                        "lockstep: sweep, after 20 s: 20 of 1,500 runs, about 25 min left");
     }
 
     @Test
-    void runsThatGetSlowerHaveNoRemainingTime() {
-        assertThat(linesOf(3_000, 600, time -> (long) (10 * Math.sqrt((double) time))))
-                .isNotEmpty()
-                .noneMatch(line -> line.contains("left"));
+    void runsThatGetSlowerGiveARange() {
+        assertThat(linesOf(10, 600, time -> time <= 5 ? 4 * time : 15 + time))
+                .containsExactly("lockstep: sweep, after 10 s: 25 of 600 runs, 4 min to 10 min left");
     }
 
     @Test
-    void aFewLongRunsHaveNoRemainingTime() {
-        assertThat(linesOf(400, 4, time -> time / 100)).isNotEmpty().noneMatch(line -> line.contains("left"));
+    void parallelRunsOfDifferentCostGiveARemainingTimeBeforeAnyHasEnded() {
+        ConsoleProgress progress = progress(Unit.RUNS, false);
+        progress.work().plan(1 + 1 + 10 + 50);
+        progress.work().skip(50);
+        List<ProgressListener> running = List.of(
+                progress.work().begin(1).listener(), progress.work().begin(1).listener());
+        for (seconds = 1; seconds <= 10; seconds++) {
+            running.forEach(run -> run.pollAt(seconds, 100, 0));
+            progress.reached(0, 3, 0);
+        }
+
+        // two runs of 100 s at once, so that 12 units take 600 s
+        assertThat(lines()).containsExactly("lockstep: sweep, after 10 s: 0 of 3 runs, about 10 min left");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "protocol: raft, duration: 1h | 1 | duration=1h",
+                "protocol: raft, nodes: 1000 | 20 | nodes=1000",
+                "protocol: raft | 500 | 500 runs",
+                "protocol: raft | 1 | duration=1m",
+                "protocol: raft, workload: {openLoop: {rate: 50000}} | 1 | workload.openLoop.rate=50000 (default at this size: 1000)",
+                "protocol: pbft, nodes: 100, duration: 10m | 1 | nodes=100 and duration=10m",
+                "protocol: raft, clients: 64, workload: {closedLoop: {}} | 1 | workload.closedLoop with clients=64"
+            })
+    void longWorkNamesWhatDrivesItsCostOnce(String fields, long runs, String drivers) {
+        ConsoleProgress progress =
+                progress(Unit.VIRTUAL_TIME, false).simulating(List.of(Scenario.fromYaml("{" + fields + "}")), runs);
+        for (seconds = 1; seconds <= 30; seconds++) {
+            progress.pollAt(seconds, 1_000, 0);
+        }
+
+        assertThat(lines())
+                .filteredOn(line -> !line.endsWith("left"))
+                .containsExactly("lockstep: sweep: the cost grows with " + drivers);
+    }
+
+    @Test
+    void workThatEndsWithinAMinuteNamesNoCost() {
+        ConsoleProgress progress = progress(Unit.VIRTUAL_TIME, false)
+                .simulating(List.of(Scenario.builder("raft").build()), 1);
+        for (seconds = 1; seconds < 40; seconds++) {
+            progress.pollAt(seconds, 40, 0);
+        }
+
+        assertThat(lines()).hasSize(3).allMatch(line -> line.endsWith("left"));
     }
 
     @Test
@@ -65,7 +111,7 @@ class ConsoleProgressTest {
     }
 
     @Test
-    void aSimulationShowsItsVirtualTimeAndLosesItsRemainingTimeInABurst() {
+    void aSimulationShowsItsVirtualTimeAndALowerBoundInABurst() {
         ConsoleProgress progress = progress(Unit.VIRTUAL_TIME, false);
         for (seconds = 1; seconds <= 20; seconds++) {
             progress.pollAt(SECONDS.toNanos(20 * Math.min(10, seconds)), SECONDS.toNanos(600), 0);
@@ -74,7 +120,7 @@ class ConsoleProgressTest {
         assertThat(lines())
                 .containsExactly(
                         "lockstep: sweep, after 10 s: 200 of 600 s of virtual time, about 20 s left",
-                        "lockstep: sweep, after 20 s: 200 of 600 s of virtual time");
+                        "lockstep: sweep, after 20 s: 200 of 600 s of virtual time, 40 s or more left");
     }
 
     @Test

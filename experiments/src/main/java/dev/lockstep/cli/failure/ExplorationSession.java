@@ -79,6 +79,7 @@ final class ExplorationSession implements HuntListener {
         reportResumedProgress(store.before().hunt());
         reportUnmatchedFaults();
         reportCorpus();
+        progress.simulating(List.of(plan.scenario()), plan.budget() == null ? plan.runs() : 0);
         progress.update("waiting for the first run to end");
         Hunt hunt = explorer.run();
         progress.close();

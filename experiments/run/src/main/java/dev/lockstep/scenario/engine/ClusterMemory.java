@@ -105,8 +105,7 @@ public final class ClusterMemory {
         return partitionWarning();
     }
 
-    /** Returns a warning if a partition may not fit. */
-    public Optional<String> partitionWarning() {
+    private Optional<String> partitionWarning() {
         // live data must fit the old generation, which is two thirds of the heap by default
         double freeBytes = 2.0 / 3 * heapBytes - OWN_LIVE_BYTES - ampleBytes() / 2;
         return partitionAbove(Math.max(heapBytes / 10.0, freeBytes))
