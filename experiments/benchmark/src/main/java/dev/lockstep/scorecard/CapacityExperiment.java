@@ -2,6 +2,7 @@ package dev.lockstep.scorecard;
 
 import com.google.common.collect.Lists;
 import com.google.common.primitives.Ints;
+import dev.lockstep.scenario.RunCost;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.sweep.Measured;
@@ -61,6 +62,9 @@ final class CapacityExperiment {
 
     /** The time within which the clients of a large cluster connect. */
     private static final Duration BURST = Duration.ofMillis(1);
+
+    /** Fitted to the default scorecard. */
+    private static final double SEARCH_COST = 6e5;
 
     private static final long FIRST_GUESS_NANOS = 1_000_000;
 
@@ -133,6 +137,16 @@ final class CapacityExperiment {
             experiment.record(Criterion.THROUGHPUT.at(nodes), experiment.rampUp(true));
         }
         trial.averageOverPlacements(cluster, placed -> SteadyExperiment.scale(plan, placed, cluster));
+    }
+
+    /** Returns the rough {@link RunCost} of a search. Batching spares most of the work of an operation in a large cluster. */
+    static double cost(Contender contender, int nodes) {
+        return SEARCH_COST * Math.cbrt(RunCost.ofOperation(contender.scenario(), nodes));
+    }
+
+    /** Returns the same of {@link #scale}, as a mean over the seeds. */
+    static double scalingCost(ScorecardPlan plan, Contender contender, int nodes) {
+        return cost(contender, nodes) / 2 / plan.seeds().count();
     }
 
     private void record(Criterion criterion, List<Step> steps) {

@@ -54,7 +54,7 @@ final class ClientAudit implements Observer {
     private final Deadline deadline;
     private final Map<Long, Invocation> pending = new HashMap<>();
     private final Map<String, Write> writes = new LinkedHashMap<>();
-    private final SuccessTimeline genuineSuccesses = new SuccessTimeline();
+    private final SuccessTimeline genuineSuccesses;
 
     private long invokedInFault;
     private long servedInFault;
@@ -66,7 +66,8 @@ final class ClientAudit implements Observer {
     private long resumedNanos = NEVER;
 
     /** Creates an audit. Read results are examined only if the workload writes each key at most once. */
-    ClientAudit(Schedule schedule, boolean isWriteOnce) {
+    ClientAudit(Schedule schedule, boolean isWriteOnce, SuccessTimeline genuineSuccesses) {
+        this.genuineSuccesses = genuineSuccesses;
         this.isWriteOnce = isWriteOnce;
         loadStartNanos = schedule.loadStart().toNanos();
         faultNanos = schedule.faultStart().toNanos();

@@ -66,6 +66,12 @@ public enum Disruption {
         };
     }
 
+    /** Returns the crash of the first client's home, in a cluster with a client per replica. */
+    static Fault crashAtFirstClient(Cluster cluster, Duration at, Duration lasts) {
+        int home = cluster.places().localReplicas().homeOf(cluster.replicas(), any -> true, 0);
+        return new NodeFault.Crash(NodeTarget.node(home), at, lasts, DiskFate.LOSE_UNSYNCED);
+    }
+
     /** Clients are partitioned too, because in some protocols replicas never talk to each other. */
     private static List<List<NodeTarget>> leaderApart(Cluster cluster) {
         List<NodeTarget> minority = new ArrayList<>(List.of(NodeTarget.role("leader")));

@@ -2,6 +2,7 @@ package dev.lockstep.scorecard;
 
 import dev.lockstep.protocol.OperationKind;
 import dev.lockstep.runlog.RunLog;
+import dev.lockstep.scenario.DefaultRate;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.sweep.Cell;
@@ -18,6 +19,7 @@ import java.util.stream.IntStream;
  *
  * @param contenders the columns, which differ only in protocol, options and possibly the number of nodes
  * @param load the workload of the fault-free run; other runs use its operation mix
+ * @param fullRate the rate of the load, unless that was lowered for a large cluster
  * @param sizes the cluster sizes at which scaling is measured, in ascending order
  * @param hasOwnSizes whether the user chose the sizes
  * @param isReal whether each protocol also runs on real threads
@@ -26,6 +28,7 @@ import java.util.stream.IntStream;
 public record ScorecardPlan(
         List<Contender> contenders,
         OpenLoop load,
+        double fullRate,
         Schedule schedule,
         Seeds seeds,
         List<Integer> sizes,
@@ -78,11 +81,26 @@ public record ScorecardPlan(
     }
 
     /**
-     * Returns the offered load under faults. A higher load would add little precision, because the variation of outages
+     * Returns the highest rate that one column gets. Stale reads and lost writes grow with the load, so a protocol must not
+     * appear to have none because another is expensive to simulate.
+     */
+    public double ownRate(Contender contender) {
+        return Math.max(
+                rate(), Math.min(fullRate, DefaultRate.of(contender.scenario()).perSecond()));
+    }
+
+    /** Returns whether a column's fault runs have less than their usual load because of its rate. */
+    public boolean hasLightFaultLoad(Contender contender) {
+        return ownRate(contender) < HIGHEST_FAULT_RATE;
+    }
+
+    /**
+     * Returns the offered load of a column under faults. A higher load would add little precision, because the variation of outages
      * between seeds dominates.
      */
-    public double faultRate() {
-        return Math.min(Math.min(rate(), HIGHEST_FAULT_RATE), MAX_FAULT_OPERATIONS / schedule.loadSeconds());
+    public double faultRate(Contender contender) {
+        return Math.min(
+                Math.min(ownRate(contender), HIGHEST_FAULT_RATE), MAX_FAULT_OPERATIONS / schedule.loadSeconds());
     }
 
     /**

@@ -1,14 +1,18 @@
 package dev.lockstep.scorecard;
 
+import dev.lockstep.data.NumberFormats;
 import dev.lockstep.measure.linearizability.StaleReads;
 import dev.lockstep.memory.StateSize;
 import dev.lockstep.metric.MetricValues;
 import dev.lockstep.saturation.OfferedLoad;
 import dev.lockstep.scenario.Run;
+import dev.lockstep.scenario.RunNotes;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.checks.ProlongedRuns;
 import dev.lockstep.sweep.SweepRun;
+import dev.lockstep.workload.OpenLoop;
+import dev.lockstep.workload.Rate;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -16,7 +20,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalDouble;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Measures latency, cost and stale reads at the environment's load, without faults. */
 final class SteadyExperiment {
@@ -63,11 +66,19 @@ final class SteadyExperiment {
             memoryBytesPerNode(run).ifPresent(bytes -> metrics.put(Criterion.MEMORY_STATE.name(), bytes));
         }
         COSTS.forEach(criterion -> trial.put(criterion, metrics.get(criterion.name()), "not measured"));
-        String whyNot = metrics.containsKey(StaleReads.SHARE) ? "no stale reads" : "n/a: no reads examined";
-        STALENESS.forEach(criterion -> trial.put(criterion, metrics.get(criterion.name()), whyNot));
-        Stream.concat(COSTS.stream(), STALENESS.stream())
-                .forEach(criterion -> trial.observe(criterion, measured, criterion.name()));
-        trial.staleness = staleReads.staleness();
+        COSTS.forEach(criterion -> trial.observe(criterion, measured, criterion.name()));
+        if (plan.ownRate(trial.contender) > plan.rate()) {
+            measureStalenessAtOwnRate(plan, trial, scenario);
+        } else {
+            recordStaleness(trial, measured, staleReads);
+        }
+        long requests = Math.round(plan.rate() * length.toMillis() / 1e3);
+        if (requests < RunNotes.REQUESTS_FOR_P99) {
+            trial.caveat(
+                    List.of(Criterion.LATENCY_P99),
+                    "p99 is the slowest of about " + NumberFormats.counted(requests, "request")
+                            + " per run; for more, raise workload.openLoop.rate");
+        }
         if (OfferedLoad.exceedsThroughput(scenario, result)
                 || metrics.getOrDefault("succeededShare", 1).doubleValue() < SUSTAINED) {
             trial.caveat(
@@ -75,6 +86,30 @@ final class SteadyExperiment {
                     trial.contender.name()
                             + " does not sustain the offered load, so its latency depends on the length of the run");
         }
+    }
+
+    private static void measureStalenessAtOwnRate(ScorecardPlan plan, Trial trial, Scenario steady) {
+        OpenLoop load = ((OpenLoop) steady.workload()).withRate(Rate.steady(plan.ownRate(trial.contender)));
+        Scenario scenario = steady.toBuilder()
+                .name(trial.contender.name() + "-staleness")
+                .workload(load)
+                .build();
+        StaleReads staleReads = new StaleReads(scenario.initialRecords());
+        if (trial.run(scenario, staleReads).held()) {
+            recordStaleness(trial, trial.lastRun(), staleReads);
+        } else {
+            trial.omit(STALENESS, Trial.CHECK_FAILED);
+        }
+    }
+
+    private static void recordStaleness(Trial trial, SweepRun run, StaleReads staleReads) {
+        Map<String, Number> metrics = MetricValues.of(run.result());
+        String whyNot = metrics.containsKey(StaleReads.SHARE) ? "no stale reads" : "n/a: no reads examined";
+        for (Criterion criterion : STALENESS) {
+            trial.put(criterion, metrics.get(criterion.name()), whyNot);
+            trial.observe(criterion, run, criterion.name());
+        }
+        trial.staleness = staleReads.staleness();
     }
 
     private static OptionalDouble memoryBytesPerNode(Run run) {

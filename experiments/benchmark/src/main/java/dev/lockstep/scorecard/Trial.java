@@ -21,8 +21,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** The runs of one protocol in one experiment with one seed, and the values that they yield. Used by one thread at a time. */
@@ -57,6 +59,9 @@ final class Trial {
     @Nullable
     Violation realViolation;
 
+    /** Receives the number of events that the runs have simulated since its last call. */
+    LongConsumer onEvents = events -> {};
+
     /** The index among the {@link LeaderPlacements}. */
     private final long placement;
 
@@ -80,6 +85,7 @@ final class Trial {
         int count = LeaderPlacements.count(cluster);
         for (int index = 0; index < count; index++) {
             Trial part = new Trial(contender, seed, index);
+            part.onEvents = onEvents;
             experiment.accept(part);
             part.values.forEach((criterion, value) ->
                     values.merge(criterion, value.dividedBy(count), (sum, next) -> sum.combine(next, Double::sum)));
@@ -109,10 +115,13 @@ final class Trial {
         Scenario scenario = run.scenario();
         ProgressListener cancelling = ProgressListener.cancellingWhen(Thread.currentThread()::isInterrupted);
         ProgressListener stopping = run.stoppingWhen(isDone);
-        RunResult result = run.execute(ProgressListener.polling(() -> {
+        AtomicLong counted = new AtomicLong();
+        ProgressListener counting = ProgressListener.atEveryPosition(
+                (nowNanos, endNanos, events) -> onEvents.accept(events - counted.getAndSet(events)));
+        RunResult result = run.execute(ProgressListener.both(counting, ProgressListener.polling(() -> {
             cancelling.poll();
             stopping.poll();
-        }));
+        })));
         Cell cell = Cell.of(0, Map.of("name", scenario.name()), scenario);
         Capsule capsule = result.held() ? null : Capsule.of(run, result);
         runs.add(new SweepRun(0, cell, result, run.resolvedFaults(), capsule, 0));

@@ -2,6 +2,7 @@ package dev.lockstep.scorecard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.measure.SuccessTimeline;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.KeyValueOperation;
 import dev.lockstep.protocol.KeyValueOperation.Get;
@@ -16,7 +17,7 @@ class ClientAuditTest {
 
     private static final double READ_BACK = 35;
 
-    private final ClientAudit audit = new ClientAudit(new Schedule(Duration.ofSeconds(2)), true);
+    private final ClientAudit audit = new ClientAudit(new Schedule(Duration.ofSeconds(2)), true, new SuccessTimeline());
     private long nextId;
 
     @Test

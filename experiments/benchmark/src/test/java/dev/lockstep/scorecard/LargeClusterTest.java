@@ -24,7 +24,8 @@ class LargeClusterTest {
         FaultExperiment.run(plan, trial, Disruption.LEADER_CRASH);
 
         assertThat(trial.values).containsEntry(Criterion.LOST_WRITES.under(Disruption.LEADER_CRASH), Measured.of(0));
-        double operationsOfLoad = plan.faultRate() * plan.schedule().loadSeconds();
+        double operationsOfLoad =
+                plan.faultRate(trial.contender) * plan.schedule().loadSeconds();
         // reading back one key at a time would add half as many agreements again
         assertThat((double) trial.runs.get(0).result().events()).isLessThan(1.1 * operationsOfLoad * 2 * NODES * NODES);
     }

@@ -50,6 +50,7 @@ class NoteReportTest {
     }
 
     @Test
+    @Tag("ci")
     void percentilesOfFewRequestsShowTheirNumberAndHowToGetMore() {
         String load = "protocol: gossip, duration: 8s, workload: {openLoop: {arrivals: CONSTANT, rate: %d}}";
         NoteCounts few = counts(load.formatted(2));
@@ -57,7 +58,8 @@ class NoteReportTest {
         assertThat(new NoteReport(few).notes())
                 .singleElement()
                 .asString()
-                .matches("note: p99 is the slowest of only \\d+ requests .*raise duration or workload.openLoop.rate");
+                .matches(
+                        "note: the p99 latency is the slowest of only \\d+ requests .*raise duration or workload.openLoop.rate");
         assertThat(few.notes().get(0).values().getMax()).isBetween(6.0, 14.0);
         assertThat(counts(load.formatted(40)).notes()).isEmpty();
     }

@@ -6,6 +6,7 @@ import dev.lockstep.host.Observer;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ClientEvent;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,7 @@ public final class SuccessTimeline implements Observer {
     private int[] gapEndNanos = new int[64];
     private int[] offered = new int[64];
     private final boolean isLoadIndependent;
+    private int maxBinsInStep = MAX_BINS_IN_STEP;
 
     /** Creates a timeline that expects throughput to return to its earlier level, whatever the load. */
     public SuccessTimeline() {
@@ -146,6 +148,13 @@ public final class SuccessTimeline implements Observer {
         return recoverySeconds(fromNanos, fromNanos, startNanos, untilNanos);
     }
 
+    /** Shortens the steps over which a low throughput is assessed. That suits evenly spaced operations, which have no noise. */
+    @Internal
+    public SuccessTimeline withLongestStep(Duration step) {
+        maxBinsInStep = (int) Math.max(1, Math.min(MAX_BINS_IN_STEP, step.toNanos() / BIN_NANOS));
+        return this;
+    }
+
     /**
      * Returns the recovery time after an outage. Throughput cannot recover before {@code resumedNanos}, the first
      * success after the outage.
@@ -209,7 +218,7 @@ public final class SuccessTimeline implements Observer {
         if (perBin == 0) {
             return null;
         }
-        int binsInStep = (int) Math.min(MAX_BINS_IN_STEP, Math.max(1, Math.ceil(EXPECTED_IN_STEP / perBin)));
+        int binsInStep = (int) Math.min(maxBinsInStep, Math.max(1, Math.ceil(EXPECTED_IN_STEP / perBin)));
         return new Baseline(Math.toIntExact((fromNanos + BIN_NANOS - 1) / BIN_NANOS), binsInStep, perBin * binsInStep);
     }
 

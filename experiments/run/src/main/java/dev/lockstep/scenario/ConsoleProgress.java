@@ -234,8 +234,9 @@ public final class ConsoleProgress implements ProgressListener, AutoCloseable {
     private void nameCost() {
         if (!hasNamedCost && !scenarios.isEmpty()) {
             hasNamedCost = true;
-            erase();
-            out.println("lockstep: " + task + ": the cost grows with " + RunCost.drivers(scenarios, plannedRuns));
+            RunCost.drivers(scenarios, plannedRuns)
+                    .ifPresent(drivers ->
+                            printAbove(() -> out.println("lockstep: " + task + ": the cost grows with " + drivers)));
         }
     }
 

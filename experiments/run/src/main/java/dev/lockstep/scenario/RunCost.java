@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -56,18 +57,13 @@ public final class RunCost {
         return seconds(length) * perSecond(cluster, cluster.nodes(), cluster.groups(), perSecond);
     }
 
-    /** Returns the work of one unbatched operation. */
-    public static double ofOperation(Scenario cluster) {
-        return ofOperation(cluster, cluster.nodes() / cluster.groups());
-    }
-
     /**
      * Names the settings that multiply the work most, compared with ten runs of a default scenario.
      *
      * @param scenarios at least one; the most expensive is examined
      * @param runs their total number, or 0 if it is not known
      */
-    static String drivers(List<Scenario> scenarios, long runs) {
+    static Optional<String> drivers(List<Scenario> scenarios, long runs) {
         Scenario scenario = Collections.max(scenarios, Comparator.comparingDouble(RunCost::of));
         double rate = rate(scenario);
         Factor duration = new Factor(
@@ -95,14 +91,19 @@ public final class RunCost {
                 .limit(MAX_NAMED)
                 .map(Factor::setting)
                 .collect(Collectors.joining(" and "));
-        return named.isEmpty() ? duration.setting : named;
+        if (named.isEmpty()) {
+            // a search or a scorecard chooses the length of its runs itself
+            return runs == 0 ? Optional.empty() : Optional.of(duration.setting);
+        }
+        return Optional.of(named);
     }
 
     private static double perSecond(Scenario scenario, int nodes, int groups, double rate) {
         return PER_NODE_SECOND * nodes + rate * ofOperation(scenario, nodes / groups);
     }
 
-    private static double ofOperation(Scenario scenario, int replicas) {
+    /** Returns the work of one unbatched operation of a scenario's protocol, in a group of this size. */
+    public static double ofOperation(Scenario scenario, int replicas) {
         return PER_OPERATION
                 + (Protocols.named(scenario.protocol()) instanceof SizedProtocol sized
                         ? AFFORDABLE / sized.sizing(replicas).affordableRate()

@@ -50,8 +50,12 @@ public final class WorkMeter {
                     (nowNanos, endNanos, events) -> reach(work * nowNanos / Math.max(1, endNanos)));
         }
 
-        /** Reports the work so far. More than was planned does not count. */
-        public void reach(double soFar) {
+        /** Reports further work. More than was planned does not count. */
+        public void advance(double more) {
+            reach(counted + more);
+        }
+
+        private void reach(double soFar) {
             double more = Math.min(work, soFar) - counted;
             if (more > 0) {
                 counted += more;

@@ -59,7 +59,7 @@ class ConsoleProgressTest {
         List<ProgressListener> running = List.of(
                 progress.work().begin(1).listener(), progress.work().begin(1).listener());
         for (seconds = 1; seconds <= 10; seconds++) {
-            running.forEach(run -> run.pollAt(seconds, 100, 0));
+            running.forEach(run -> run.pollAt(SECONDS.toNanos(seconds), SECONDS.toNanos(100), 0));
             progress.reached(0, 3, 0);
         }
 
@@ -83,7 +83,7 @@ class ConsoleProgressTest {
         ConsoleProgress progress =
                 progress(Unit.VIRTUAL_TIME, false).simulating(List.of(Scenario.fromYaml("{" + fields + "}")), runs);
         for (seconds = 1; seconds <= 30; seconds++) {
-            progress.pollAt(seconds, 1_000, 0);
+            progress.pollAt(SECONDS.toNanos(seconds), SECONDS.toNanos(1_000), 0);
         }
 
         assertThat(lines())
@@ -96,7 +96,7 @@ class ConsoleProgressTest {
         ConsoleProgress progress = progress(Unit.VIRTUAL_TIME, false)
                 .simulating(List.of(Scenario.builder("raft").build()), 1);
         for (seconds = 1; seconds < 40; seconds++) {
-            progress.pollAt(seconds, 40, 0);
+            progress.pollAt(SECONDS.toNanos(seconds), SECONDS.toNanos(40), 0);
         }
 
         assertThat(lines()).hasSize(3).allMatch(line -> line.endsWith("left"));

@@ -46,7 +46,7 @@ class ScorecardCommandTest {
                 .containsOnlyOnce("network.congestionControl=CUBIC")
                 .containsPattern("serves without a majority +no +yes")
                 .containsPattern("rejects forged values +no +no")
-                .containsPattern("loses acknowledged writes +no +yes")
+                .containsPattern("loses acknowledged writes \\[3] +no +yes")
                 .containsPattern("recovery from a leader crash \\(s\\) \\[2] +1\\.\\d")
                 .contains("[2] at 20 op/s; timeouts differ: raft 1s to 2s, gossip 1s; no leader in gossip")
                 .contains("burst throughput, 2 nodes (op/s)")
