@@ -51,7 +51,9 @@ public final class LeakyProtocol implements Protocol<LeakyProtocol.Options> {
         /** The last 3,000 requests. */
         CACHE,
         /** A queue of requests, of which it serves one per second. */
-        BACKLOG
+        BACKLOG,
+        /** Many small objects from the start. Node 1 adds {@code bytes} after 30 s. */
+        JUMP
     }
 
     /**
@@ -137,6 +139,9 @@ public final class LeakyProtocol implements Protocol<LeakyProtocol.Options> {
 
         @Override
         public void start(NodeContext context) {
+            while (options.keeps() == Keeps.JUMP && log.size() < 20_000) {
+                log.add(new Receipt(buffer));
+            }
             context.setTimer(Tick.SECOND, Duration.ofSeconds(1));
         }
 
@@ -196,7 +201,11 @@ public final class LeakyProtocol implements Protocol<LeakyProtocol.Options> {
         public void timeout(NodeContext context, Timer timer) {
             boolean isLate = options.keeps() == Keeps.LATE_TICKS
                     && context.monotonicNanos() > Duration.ofMinutes(3).toNanos();
+            boolean isJump = options.keeps() == Keeps.JUMP
+                    && context.id() == 1
+                    && context.monotonicNanos() / 1_000_000_000 == 30;
             if (isLate
+                    || isJump
                     || (options.keeps() == Keeps.TICKS_OF_NODE_40 && context.id() == 40)
                     || (options.keeps() == Keeps.TICKS_OF_ONE_NODE && context.id() == 1)) {
                 ticks.add(new Receipt(new byte[options.bytes()]));

@@ -8,12 +8,15 @@ import dev.lockstep.memory.LeakyProtocol.Keeps;
 import dev.lockstep.realtime.Threads;
 import dev.lockstep.scenario.Machinery;
 import dev.lockstep.scenario.RealRun;
+import dev.lockstep.scenario.RunNote;
+import dev.lockstep.scenario.RunNotes;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class MemoryLimitsTest {
@@ -81,6 +84,57 @@ class MemoryLimitsTest {
 
         assertThat(result.faults()).isNotEmpty();
         assertThat(Long.parseUnsignedLong(result.fingerprint(), 16)).isEqualTo(stepped.fingerprint());
+    }
+
+    private static RunResult jump(String... assignments) {
+        Scenario jumping = scenario("options={keeps: JUMP, bytes: 5000000}", "memory.limit=4MiB", "duration=60s");
+        return Runner.run(ScenarioTree.of(jumping).with(List.of(assignments)).bind(), 1);
+    }
+
+    @Test
+    @Tag("ci")
+    void aLastingJumpFromFarBelowTheLimitIsKilledWithinTwentySeconds() {
+        assertThat(jump().faults()).singleElement().satisfies(window -> {
+            assertThat(window.fault()).contains("exit of node 1", "the previous inspection was 20 s earlier");
+            assertThat(window.fromSeconds()).isBetween(32.0, 50.0);
+        });
+    }
+
+    @Test
+    @Tag("ci")
+    void aJumpJustBeforeTheEndIsKilled() {
+        assertThat(jump("duration=32s").measures()).containsEntry(MemoryMetrics.KILLS, 1L);
+    }
+
+    @Test
+    @Tag("ci")
+    void aCrashDoesNotHideAJump() {
+        RunResult result = jump("faults=[{crash: {node: 1, at: 32500ms, restartAfter: 100ms}}]");
+
+        assertThat(result.undecided()).anyMatch(doubt -> doubt.reason().contains("too large when it crashed"));
+        assertThat(result.measures().get(MemoryMetrics.LIMIT_SHARE).doubleValue())
+                .isGreaterThan(1);
+    }
+
+    @Test
+    @Tag("ci")
+    void skippedInspectionsMakeThePeakALowerBoundAndAddANote() {
+        RunResult sparse = jump("options.bytes=1", "duration=20s");
+        RunResult full = jump("options.bytes=1", "duration=20s", "runtimeRevision=8");
+
+        assertThat(sparse.lowerBounds()).containsExactly(MemoryMetrics.LIMIT_SHARE, MemoryMetrics.MAX);
+        assertThat(RunNotes.of(sparse).all()).anyMatch(note -> note.kind() == RunNote.Kind.SPARSE_INSPECTION);
+        assertThat(full.lowerBounds()).isEmpty();
+        assertThat(sparse.fingerprint()).isEqualTo(full.fingerprint());
+    }
+
+    @Test
+    @Tag("ci")
+    void aReplicaAboveAQuarterOfItsLimitIsInspectedEverySecond() {
+        RunResult result = jump("memory.limit=1MiB", "duration=33s");
+
+        assertThat(result.faults().get(0).fromSeconds()).isBetween(30.0, 31.0);
+        assertThat(result.lowerBounds()).doesNotContain(MemoryMetrics.MAX);
     }
 
     @Test

@@ -20,10 +20,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * Kills the replicas whose state exceeds their memory limit. Each inspection is an event of the run, so that a kill is
  * the same however the run is driven.
+ *
+ * <p>An inspection visits every object. While all replicas have stayed far below their limits, those that would dominate
+ * the cost of the run are skipped, and the peak is then only a lower bound.
  */
 final class MemoryLimits implements HostAction {
 
@@ -35,6 +39,15 @@ final class MemoryLimits implements HostAction {
 
     private static final long WORK_PER_EVENT = 8;
 
+    /** No inspection is skipped once a replica has reached this fraction of its limit. */
+    private static final double NEAR_FRACTION = 0.25;
+
+    /** No inspection is skipped while the references followed so far are within this budget. */
+    private static final long SPARSE_FREE_WORK = 500_000;
+
+    private static final long SPARSE_WORK_PER_EVENT = 2;
+    private static final long MAX_GAP_NANOS = 20 * INTERVAL_NANOS;
+
     private final RunComponents components;
     private final Simulation simulation;
     private final RunChecks checks;
@@ -42,6 +55,13 @@ final class MemoryLimits implements HostAction {
     private final SortedMap<Integer, Memory> limits;
     private final NodeSizes sizes = new NodeSizes();
     private final NodeSizes olderSizes = NodeSizes.withoutClosedFields();
+    private final boolean isSparse;
+
+    /** The nodes whose latest inspection was skipped. One that crashes is still measured, in the state that it left. */
+    private final SortedMap<Integer, Node> skipped = new TreeMap<>();
+
+    private long inspectedNanos;
+    private boolean hasSkipped;
     private boolean isUndecided;
     private long maxBytes;
     private double maxFraction;
@@ -63,6 +83,8 @@ final class MemoryLimits implements HostAction {
         this.checks = checks;
         this.isComplete =
                 RuntimeFeature.COMPLETE_MEMORY_LIMITS.isIn(components.scenario().effectiveRevision());
+        this.isSparse = RuntimeFeature.SPARSE_MEMORY_INSPECTION.isIn(
+                components.scenario().effectiveRevision());
         this.limits = ReplicaSettings.memoryLimits(components.scenario());
     }
 
@@ -75,16 +97,13 @@ final class MemoryLimits implements HostAction {
 
     @Override
     public void run(Host host) {
-        boolean isWithinBudget = olderSizes.work() <= FREE_WORK + WORK_PER_EVENT * simulation.events();
-        limits.forEach((replica, memory) -> {
-            Node node = simulation.node(replica);
-            if (node != null && isComplete) {
-                enforce(replica, memory, sizes.of(node, null));
-            } else if (node != null) {
-                inspectAsInOlderRevisions(replica, memory, node, isWithinBudget);
-            }
-        });
         long lastNanos = components.runTime().toNanos() - 1;
+        inspectCrashed();
+        if (host.nowNanos() < lastNanos && maySkip()) {
+            skip();
+        } else {
+            inspect();
+        }
         long nextNanos = host.nowNanos() + INTERVAL_NANOS;
         if (nextNanos <= lastNanos || (isComplete && host.nowNanos() < lastNanos)) {
             host.schedule(Math.min(nextNanos, lastNanos), this);
@@ -95,17 +114,65 @@ final class MemoryLimits implements HostAction {
         }
     }
 
+    private boolean maySkip() {
+        return isSparse
+                && maxFraction < NEAR_FRACTION
+                && sizes.work() > SPARSE_FREE_WORK + SPARSE_WORK_PER_EVENT * simulation.events()
+                && simulation.nowNanos() - inspectedNanos < MAX_GAP_NANOS;
+    }
+
+    private void skip() {
+        hasSkipped = true;
+        for (int replica : limits.keySet()) {
+            Node node = simulation.node(replica);
+            if (node != null) {
+                skipped.put(replica, node);
+            }
+        }
+    }
+
+    private void inspect() {
+        boolean isWithinBudget = olderSizes.work() <= FREE_WORK + WORK_PER_EVENT * simulation.events();
+        limits.forEach((replica, memory) -> {
+            Node node = simulation.node(replica);
+            if (node != null && isComplete) {
+                enforce(replica, memory, sizes.of(node, null));
+            } else if (node != null) {
+                inspectAsInOlderRevisions(replica, memory, node, isWithinBudget);
+            }
+        });
+        skipped.clear();
+        inspectedNanos = simulation.nowNanos();
+    }
+
+    /** A crash must not hide that a replica had exceeded its limit since its last inspection. */
+    @SuppressWarnings("ReferenceEquality") // a restart creates another node
+    private void inspectCrashed() {
+        limits.forEach((replica, memory) -> {
+            Node node = skipped.get(replica);
+            if (node != null && node != simulation.node(replica)) {
+                skipped.remove(replica);
+                if (exceeds(replica, memory, node)) {
+                    doubt(replica, "it was too large when it crashed, between two inspections");
+                }
+            }
+        });
+    }
+
+    /** Records the size of a node, and returns whether it is beyond its limit. */
+    private boolean exceeds(int replica, Memory memory, Node node) {
+        return sizes.of(node, null)
+                .map(state -> recordSize(replica, memory, state) > 1)
+                .orElse(true);
+    }
+
     /** Their kills are part of stored runs, so a replica that they spare only makes the run undecided. */
     private void inspectAsInOlderRevisions(int replica, Memory memory, Node node, boolean isWithinBudget) {
         long earlierKills = kills;
         if (isWithinBudget) {
             enforce(replica, memory, olderSizes.of(node, null));
         }
-        if (kills == earlierKills
-                && !isUndecided
-                && sizes.of(node, null)
-                        .map(state -> recordSize(replica, memory, state) > 1)
-                        .orElse(true)) {
+        if (kills == earlierKills && !isUndecided && exceeds(replica, memory, node)) {
             doubt(
                     replica,
                     "it is too large, but is killed only from runtimeRevision="
@@ -149,18 +216,24 @@ final class MemoryLimits implements HostAction {
         kills++;
         String reason = "out of memory, with " + size + " and a limit of " + limit + "; its largest field is "
                 + state.largestField();
+        if (skipped.containsKey(replica)) {
+            reason += "; the previous inspection was " + Math.round((simulation.nowNanos() - inspectedNanos) / 1e9)
+                    + " s earlier";
+        }
         components.injector().exit(replica, reason, memory.restartAfter());
     }
 
     void report(Map<String, Number> metrics) {
         if (!limits.isEmpty()) {
+            boolean isPeakOpen = isUndecided || hasSkipped;
             Number sampled = metrics.getOrDefault(MemoryMetrics.MAX, 0L);
             metrics.put(
                     MemoryMetrics.MAX,
                     LowerBound.when(
-                            isUndecided || sampled instanceof LowerBound, Math.max(sampled.longValue(), maxBytes)));
-            metrics.put(MemoryMetrics.LIMIT_SHARE, LowerBound.when(isUndecided, maxFraction));
-            metrics.put(MemoryMetrics.KILLS, LowerBound.when(isUndecided, kills));
+                            isPeakOpen || sampled instanceof LowerBound, Math.max(sampled.longValue(), maxBytes)));
+            metrics.put(MemoryMetrics.LIMIT_SHARE, LowerBound.when(isPeakOpen, maxFraction));
+            // a run that stops early has no final inspection
+            metrics.put(MemoryMetrics.KILLS, LowerBound.when(isUndecided || !skipped.isEmpty(), kills));
         }
     }
 
