@@ -1,6 +1,7 @@
 package dev.lockstep.pbft;
 
 import dev.lockstep.check.Invariant;
+import dev.lockstep.host.CostModel;
 import dev.lockstep.host.Observer;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.Node;
@@ -53,6 +54,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -326,6 +328,12 @@ public final class PbftProtocol
         double steppedRate = replicas <= 128 ? Sizing.ANY_RATE : 2e5 / replicas / replicas;
         return new Sizing(
                 rate, steppedRate, 2_000 + 36.0 * replicas, 5_000 + 135.0 * replicas, 60_000 + 450.0 * replicas);
+    }
+
+    @Internal
+    @Override
+    public Optional<String> recoveryWarning(Record options, int replicas, CostModel costs) {
+        return ViewChangeCost.warning((PbftOptions) options, replicas, costs);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.lockstep.scenario;
 
 import dev.lockstep.node.Internal;
+import dev.lockstep.protocol.SizedProtocol;
 import dev.lockstep.scenario.engine.ClusterMemory;
 import java.util.List;
 import java.util.Optional;
@@ -11,7 +12,7 @@ import java.util.function.Function;
 public final class EarlyWarnings {
 
     private static final List<Function<Scenario, Optional<String>>> KINDS =
-            List.of(scenario -> new ClusterMemory(scenario).warning());
+            List.of(scenario -> new ClusterMemory(scenario).warning(), EarlyWarnings::ofRecovery);
 
     private EarlyWarnings() {}
 
@@ -20,5 +21,11 @@ public final class EarlyWarnings {
         return KINDS.stream()
                 .flatMap(kind -> scenarios.stream().map(kind).flatMap(Optional::stream).findFirst().stream())
                 .toList();
+    }
+
+    private static Optional<String> ofRecovery(Scenario scenario) {
+        return scenario.hasFaults() && Protocols.named(scenario.protocol()) instanceof SizedProtocol sized
+                ? sized.recoveryWarning(scenario.options(), scenario.nodes() / scenario.groups(), scenario.costs())
+                : Optional.empty();
     }
 }
