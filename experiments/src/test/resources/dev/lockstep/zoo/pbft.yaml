@@ -242,8 +242,8 @@ mutants:
     known: model of OSDI'99 §4.5.2
     edits:
       - in: pbft/ViewChanges
-        replace: if (others >= replica.quorums.weak()) {
-        by: if (others >= replica.quorums.replicas()) {
+        replace: if (ahead >= replica.quorums.weak()) {
+        by: if (ahead >= replica.quorums.replicas()) {
   - name: waits-for-a-new-view-for-ever
     fault: starts no timer in a view change, so the cluster stops if the next primary stays down
     known: model of OSDI'99 §4.5.2

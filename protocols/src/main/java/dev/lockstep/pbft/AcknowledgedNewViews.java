@@ -10,6 +10,7 @@ import dev.lockstep.pbft.ViewMessage.ViewChangeAck;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +25,10 @@ import org.jspecify.annotations.Nullable;
 final class AcknowledgedNewViews implements NewViews {
 
     private static final String CELL = "acknowledged-";
+
+    /** The names of the first cells. Replicas share them, because a view change writes n² cells. */
+    private static final List<String> CELLS =
+            IntStream.range(0, 1024).mapToObj(sender -> CELL + sender).toList();
 
     private final Replica replica;
     private final Journal journal;
@@ -55,8 +60,12 @@ final class AcknowledgedNewViews implements NewViews {
         lastAcks = new Acknowledged[latest.length];
         counts = new int[latest.length];
         for (int sender = 0; sender < lastAcks.length; sender++) {
-            lastAcks[sender] = journal.get(context.storage(), CELL + sender, Acknowledged.class);
+            lastAcks[sender] = journal.get(context.storage(), cell(sender), Acknowledged.class);
         }
+    }
+
+    private static String cell(int sender) {
+        return sender < CELLS.size() ? CELLS.get(sender) : CELL + sender;
     }
 
     /** The persistent record of the latest acknowledgment for one sender. */
@@ -68,11 +77,12 @@ final class AcknowledgedNewViews implements NewViews {
     }
 
     @Override
-    public boolean admits(ViewChange message) {
+    public boolean admits(NodeContext context, ViewChange message) {
         Acknowledged before = lastAcks[message.replica()];
-        return before == null
+        boolean isConsistent = before == null
                 || before.view() != message.view()
                 || before.viewChange().equals(message.named());
+        return isConsistent && collector.validator().isValid(context, message);
     }
 
     @Override
@@ -80,11 +90,11 @@ final class AcknowledgedNewViews implements NewViews {
         int sender = message.replica();
         int primary = replica.primary();
         if (primary == replica.id) {
-            counts[sender] = acknowledgments.count(message.view(), message.named(), replica.id);
+            counts[sender] = acknowledgments.count(message.view(), message.authenticatedName(), replica.id);
             certify(sender);
         } else if (primary != sender) {
-            Acknowledged acknowledged = new Acknowledged(message.view(), message.named());
-            journal.put(context, CELL + sender, acknowledged, 8 + Named.SIZE_BYTES);
+            Acknowledged acknowledged = new Acknowledged(message.view(), message.authenticatedName());
+            journal.put(context, cell(sender), acknowledged, 8 + Named.SIZE_BYTES);
             journal.sendWhenDurable(context, ack(context, acknowledged));
         }
     }
@@ -120,7 +130,7 @@ final class AcknowledgedNewViews implements NewViews {
         if (known != null
                 && known.view() == message.view()
                 && message.view() == replica.view()
-                && known.named().equals(acknowledged)) {
+                && known.authenticatedName().equals(acknowledged)) {
             counts[sender]++;
             certify(sender);
         }

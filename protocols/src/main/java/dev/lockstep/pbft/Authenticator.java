@@ -81,6 +81,11 @@ public final class Authenticator {
         return signature;
     }
 
+    /** Returns the digest of the content to which this authenticator is bound. */
+    long content() {
+        return content;
+    }
+
     /** Returns the author's reboot count at the time of creation; see {@link Incarnations}. */
     int incarnation() {
         return incarnation;

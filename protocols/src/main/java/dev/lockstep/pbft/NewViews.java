@@ -44,10 +44,8 @@ sealed interface NewViews permits SignedNewViews, AcknowledgedNewViews {
     @Nullable
     Candidate onNewView(NodeContext context, NewView message);
 
-    /** Returns whether a view-change message is consistent with this replica's earlier acknowledgments. */
-    default boolean admits(ViewChange message) {
-        return true;
-    }
+    /** Returns whether a view-change message from its sender is valid, and consistent with what this replica has acknowledged. */
+    boolean admits(NodeContext context, ViewChange message);
 
     /** Called for each view-change message for the pending view that was received directly from its sender. */
     default void accepted(NodeContext context, ViewChange message) {}

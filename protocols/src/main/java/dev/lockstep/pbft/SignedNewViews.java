@@ -35,6 +35,11 @@ final class SignedNewViews implements NewViews {
     }
 
     @Override
+    public boolean admits(NodeContext context, ViewChange message) {
+        return check.isValid(context, message);
+    }
+
+    @Override
     public @Nullable Candidate build(NodeContext context, List<ViewChange> received) {
         Decision decision = received.size() < replica.quorums.quorum() ? null : rule.decide(received);
         if (decision == null) {

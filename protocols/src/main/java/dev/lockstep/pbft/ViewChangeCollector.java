@@ -44,6 +44,10 @@ final class ViewChangeCollector {
         this.latest = latest;
     }
 
+    ViewChangeValidator validator() {
+        return check;
+    }
+
     /** Starts collecting for an authenticated new-view message. Returns it if it is already complete, or null. */
     @Nullable
     PendingNewView collect(NodeContext context, CodedNewView newView) {
@@ -107,9 +111,9 @@ final class ViewChangeCollector {
     @Nullable
     ViewChange find(long view, Named wanted) {
         ViewChange local = latest(view, wanted);
-        for (ViewChange other : retained) {
-            if (local == null
-                    && other.view() == view
+        for (int i = 0; local == null && i < retained.size(); i++) {
+            ViewChange other = retained.get(i);
+            if (other.view() == view
                     && other.replica() == wanted.replica()
                     && other.named().equals(wanted)) {
                 local = other;
@@ -183,6 +187,10 @@ final class ViewChangeCollector {
 
     private @Nullable ViewChange latest(long view, Named wanted) {
         ViewChange known = latest[wanted.replica()];
-        return known != null && known.view() == view && known.named().equals(wanted) ? known : null;
+        return known != null
+                        && known.view() == view
+                        && known.authenticatedName().equals(wanted)
+                ? known
+                : null;
     }
 }

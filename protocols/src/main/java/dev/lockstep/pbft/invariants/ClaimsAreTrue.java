@@ -8,6 +8,7 @@ import dev.lockstep.pbft.PromiseEvent;
 import dev.lockstep.pbft.Quorums;
 import dev.lockstep.pbft.ViewMessage.ViewChange;
 import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
@@ -114,7 +115,7 @@ final class ClaimsAreTrue extends PbftInvariant {
     /** Records that a replica has a view-change message at first hand. */
     void addHolder(int node, long view, long digest) {
         if (options.authentication() == PbftOptions.Authentication.MACS) {
-            holders.computeIfAbsent(view, unseen -> new TreeMap<>())
+            holders.computeIfAbsent(view, unseen -> new LinkedHashMap<>())
                     .computeIfAbsent(digest, unseen -> new BitSet())
                     .set(node);
             if (holders.size() > MAX_VIEWS) {
