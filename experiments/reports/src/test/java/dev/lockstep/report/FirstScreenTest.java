@@ -43,6 +43,17 @@ class FirstScreenTest {
     }
 
     @Test
+    void aDefaultLoadAndAnEqualOneAreNamedOnce() {
+        Scenario usual = Scenario.fromYaml("{protocol: pbft, nodes: 13}");
+        Scenario writes = usual.toBuilder()
+                .set("workload.openLoop.operations.readShare", 0)
+                .build();
+
+        assertThat(SetUpText.of("unnamed", List.of(usual, writes), Seeds.range(1, 2)))
+                .containsOnlyOnce("290 op/s");
+    }
+
+    @Test
     void aResultAloneNamesItsLossAndCountsIdleChecksWhichTheDetailsName() {
         RunResult result = run("protocol: pbft, duration: 4s, network: {loss: 0.01}");
 

@@ -22,7 +22,7 @@ final class DefaultMix {
 
     private DefaultMix() {}
 
-    private static OperationMix of(Protocol<?> protocol, Record options, int revision) {
+    static OperationMix of(Protocol<?> protocol, Record options, int revision) {
         if (!RuntimeFeature.ADAPTED_DEFAULT_MIX.isIn(revision)
                 || !protocol.defaultOptions().getClass().isInstance(options)) {
             return USUAL;
@@ -33,8 +33,7 @@ final class DefaultMix {
     }
 
     /** Completes a workload that was built in Java. */
-    static Workload applyTo(Workload workload, Protocol<?> protocol, Record options, int revision) {
-        OperationMix mix = of(protocol, options, revision);
+    static Workload applyTo(Workload workload, OperationMix mix) {
         return mix.equals(USUAL) ? workload : Workloads.withDefaultMix(workload, mix);
     }
 

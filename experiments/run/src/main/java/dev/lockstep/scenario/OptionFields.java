@@ -13,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,6 +56,17 @@ final class OptionFields {
                         .anyMatch(option -> (option.getValue().isMissingNode()
                                         || option.getValue().isNull())
                                 && SettingOrigin.isWithin(path, option.getKey()));
+    }
+
+    /** Returns whether a path is that of an option, or leads into the value of one. */
+    boolean covers(String path) {
+        return has(path)
+                || paths().anyMatch(option -> !sections.contains(option) && SettingOrigin.isWithin(path, option));
+    }
+
+    /** Returns the paths of all options and sections. */
+    Stream<String> paths() {
+        return defaults.keySet().stream();
     }
 
     boolean hasAllOf(OptionFields other) {

@@ -7,14 +7,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Tracks, by path, what the user has set for a protocol. A value alone does not show that, because it may equal the default.
+ * Tracks, by path, what the user has set. A value alone does not show that, because it may equal the default.
  *
- * @param written the options that the scenario sets
+ * @param written the fields that the scenario sets
  * @param assigned the fields that were assigned since the scenario was read or built
  * @param dropped the settings that a {@link ProtocolChange} has removed
  */
 record SettingOrigin(List<String> written, List<String> assigned, List<String> dropped) {
     static final SettingOrigin NONE = new SettingOrigin(List.of(), List.of(), List.of());
+
+    /** The fields whose parts are set one by one. In a record that Java code passes, a part that has its default is not set. */
+    private static final List<String> DIVIDED = List.of(ScenarioTree.OPTIONS, "network", "checks");
 
     static SettingOrigin of(UnsetFields unset) {
         return unset.origin(SettingOrigin.class).orElse(NONE);
@@ -29,10 +32,18 @@ record SettingOrigin(List<String> written, List<String> assigned, List<String> d
         return new SettingOrigin(outside(path, written), outside(path, assigned), union(dropped, Stream.of(path)));
     }
 
-    /** Returns the origin in a bound scenario, which sets these options and the assigned ones. */
-    SettingOrigin bound(JsonNode options) {
-        Stream<String> more = Stream.concat(assigned.stream(), leaves(ScenarioTree.OPTIONS, options))
-                .filter(path -> path.startsWith(ScenarioTree.OPTIONS + "."));
+    /** Returns the origin after Java code has replaced a whole field. */
+    SettingOrigin replace(String field) {
+        Stream<String> whole = DIVIDED.contains(field) ? Stream.empty() : Stream.of(field);
+        return new SettingOrigin(union(outside(field, written), whole), outside(field, assigned), dropped);
+    }
+
+    /** Returns the origin in a bound scenario, which sets these fields and the assigned ones. */
+    SettingOrigin bound(JsonNode fields) {
+        Stream<String> more = Stream.concat(
+                        assigned.stream(),
+                        fields.properties().stream().flatMap(field -> leaves(field.getKey(), field.getValue())))
+                .filter(path -> !DIVIDED.contains(path));
         return new SettingOrigin(union(written, more), List.of(), dropped);
     }
 
@@ -70,7 +81,7 @@ record SettingOrigin(List<String> written, List<String> assigned, List<String> d
 
     private static Stream<String> leaves(String path, JsonNode value) {
         // an empty object of options sets none, but randomAdministration={} enables the defaults
-        return value.isObject() && isWithin(path, ScenarioTree.OPTIONS)
+        return value.isObject() && DIVIDED.stream().anyMatch(field -> isWithin(path, field))
                 ? value.properties().stream().flatMap(field -> leaves(path + "." + field.getKey(), field.getValue()))
                 : Stream.of(path);
     }

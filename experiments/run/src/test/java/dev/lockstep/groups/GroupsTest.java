@@ -101,7 +101,7 @@ class GroupsTest {
 
     @Test
     void anUnevenDivisionIsNotReportedAsAnOption() {
-        assertThatThrownBy(() -> Scenario.fromYaml("{protocol: raft, groups: 4, nodes: 12}"))
+        assertThatThrownBy(() -> Scenario.fromYaml("{protocol: raft, groups: 4, nodes: 12, clients: 5}"))
                 .hasMessage("clients=5 must be a multiple of groups=4");
         assertThatThrownBy(() -> Scenario.fromYaml("{protocol: raft, groups: 5, nodes: 12}"))
                 .hasMessage("nodes=12 must be a multiple of groups=5");

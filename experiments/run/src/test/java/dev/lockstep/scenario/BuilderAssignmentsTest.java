@@ -38,16 +38,16 @@ class BuilderAssignmentsTest {
     }
 
     @Test
-    void aPathCombinesWithAWholeValueAndAChangeOfProtocol() {
+    void aPathCombinesWithAWholeValueAndAChangeOfProtocolInRevision8() {
         NetworkConfig narrow = Scenario.fromYaml("{protocol: raft, network: {bandwidth: 10Mbit/s}}")
                 .network();
         assertEveryOrderGives(
-                "{protocol: gossip, options: {period: 100ms}, network: {bandwidth: 10Mbit/s, loss: 0.01}}",
+                "{protocol: gossip, runtimeRevision: 8, options: {period: 100ms}, network: {bandwidth: 10Mbit/s, loss: 0.01}}",
                 List.of(
                         scenario -> scenario.set("options.period", Duration.ofMillis(100)),
                         scenario -> scenario.set("protocol", "gossip"),
                         scenario -> scenario.set("network.loss", 0.01),
-                        scenario -> scenario.network(narrow)));
+                        scenario -> scenario.network(narrow).runtimeRevision(8)));
     }
 
     @Test

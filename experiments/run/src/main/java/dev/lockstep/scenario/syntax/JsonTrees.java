@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /** Helpers for binding trees of fields to records, with errors that name the full path of a field. */
@@ -21,6 +22,11 @@ public final class JsonTrees {
         } catch (InvalidInputException e) {
             throw errorUnder(name, e);
         }
+    }
+
+    /** Returns the value at a path of field names and list indexes, or a missing node. */
+    public static JsonNode at(JsonNode root, List<String> path) {
+        return root.at("/" + String.join("/", path));
     }
 
     /**

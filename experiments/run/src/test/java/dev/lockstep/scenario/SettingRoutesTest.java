@@ -1,0 +1,148 @@
+package dev.lockstep.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The oracle of settings: two of them give one scenario, whether a file, {@code --set}, the builder or {@code vary} applies them. */
+class SettingRoutesTest {
+    private static final String ERROR = "error";
+
+    private static final List<String> SETTINGS = List.of(
+            "nodes=3",
+            "nodes=5",
+            "nodes=102",
+            "nodes=2000",
+            "clients=2",
+            "clients=5",
+            "groups=3",
+            "preset=etcd-3.5",
+            "preset=etcd-3.4",
+            "rtt=20ms",
+            "settings.heartbeat-interval=50",
+            "protocol=pbft",
+            "protocol=gossip",
+            "protocol=broadcast",
+            "protocol=swim",
+            "network.loss=0.01",
+            "network.congestionControl=NONE",
+            "network.congestionControl=CUBIC",
+            "network.topology.mesh.delay=20ms",
+            "network.topology.regions.names=[us-east-1, eu-west-1]",
+            "workload.openLoop.rate=1000",
+            "workload.openLoop.arrivals=POISSON",
+            "workload.openLoop.operations=YCSB_A",
+            "workload.openLoop.operations.readShare=0",
+            "workload.openLoop.operations.keys.count=50",
+            "workload.closedLoop.outstanding=4",
+            "workload.renewals.load.openLoop.stop=20s",
+            "workload.phases=[{closedLoop: {stop: 2s}}, {openLoop: {start: 2s}}]",
+            "workload.phases.1.openLoop.operations.valueSize=1kB",
+            "duration=10s",
+            "deadline=2s",
+            "disk.fsync=5ms",
+            "disk.fsync.uniform={min: 1ms, max: 2ms}",
+            "costs.receiveMessage=50us",
+            "options.heartbeatInterval=50ms",
+            "options.elections.preVote=true",
+            "checks.linearizability=false");
+
+    private record Pair(String first, String second) {}
+
+    @Test
+    void aSampleOfPairsAgreesByEveryRoute() {
+        List<Pair> pairs = pairs();
+        Collections.shuffle(pairs, new Random(1));
+
+        assertAgree(pairs.subList(0, 12), 6);
+    }
+
+    @Test
+    @Tag("full")
+    void allPairsAgreeByEveryRoute() {
+        assertAgree(pairs(), 900);
+    }
+
+    private static List<Pair> pairs() {
+        List<Pair> pairs = new ArrayList<>();
+        for (String first : SETTINGS) {
+            SETTINGS.stream()
+                    .filter(second -> !path(second).equals(path(first)))
+                    .forEach(second -> pairs.add(new Pair(first, second)));
+        }
+        return pairs;
+    }
+
+    private static void assertAgree(List<Pair> pairs, int fewestValid) {
+        List<String> disagreements = new ArrayList<>();
+        int valid = 0;
+        for (Pair pair : pairs) {
+            String yaml = (pair.first.startsWith("protocol") ? "" : "protocol: raft\n")
+                    + ScenarioTree.changes(List.of(pair.first));
+            Map<String, String> expected = fields(
+                    () -> ScenarioTree.parse(yaml).with(List.of(pair.second)).bind());
+            if (expected.containsKey(ERROR)
+                    || fields(() -> Scenario.fromYaml(yaml)).containsKey(ERROR)) {
+                continue;
+            }
+            valid++;
+            routes(Scenario.fromYaml(yaml), pair).forEach((route, scenario) -> {
+                Map<String, String> actual = fields(scenario);
+                if (!actual.equals(expected)) {
+                    actual.entrySet().removeAll(expected.entrySet());
+                    disagreements.add(route + " of " + pair + " has " + actual);
+                }
+            });
+        }
+        assertThat(disagreements).as(() -> String.join("\n", disagreements)).isEmpty();
+        assertThat(valid).isGreaterThanOrEqualTo(fewestValid);
+    }
+
+    private static Map<String, Supplier<Scenario>> routes(Scenario loaded, Pair pair) {
+        Supplier<ScenarioBuilder> first = () -> set(Scenario.builder("raft"), pair.first);
+        return new TreeMap<>(Map.of(
+                "builder", () -> set(first.get(), pair.second).build(),
+                "toBuilder", () -> set(loaded.toBuilder(), pair.second).build(),
+                "vary", () -> ScenarioTree.of(loaded).with(List.of(pair.second)).bind(),
+                "build and vary",
+                        () -> ScenarioTree.of(first.get().build())
+                                .with(List.of(pair.second))
+                                .bind()));
+    }
+
+    private static ScenarioBuilder set(ScenarioBuilder builder, String setting) {
+        return builder.set(path(setting), setting.substring(setting.indexOf('=') + 1));
+    }
+
+    private static String path(String setting) {
+        return setting.substring(0, setting.indexOf('='));
+    }
+
+    private static Map<String, String> fields(Supplier<Scenario> scenario) {
+        Map<String, String> fields = new TreeMap<>();
+        try {
+            flatten("", ScenarioTree.of(scenario.get()).toJson(), fields);
+            fields.remove(".presetNotes");
+        } catch (IllegalArgumentException e) {
+            fields.put(ERROR, String.valueOf(e.getMessage()));
+        }
+        return fields;
+    }
+
+    private static void flatten(String path, JsonNode value, Map<String, String> fields) {
+        if (value.isObject() && !value.isEmpty()) {
+            value.properties().forEach(field -> flatten(path + "." + field.getKey(), field.getValue(), fields));
+        } else {
+            fields.put(path, value.toString());
+        }
+    }
+}
