@@ -3,24 +3,18 @@ package dev.lockstep.gossip;
 import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.node.Internal;
-import dev.lockstep.node.LookupOnly;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ClientEvent;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Checks that nodes deliver only items that a client published, and that a write is acknowledged only after some node
  * has delivered it.
  */
 @Internal
-@LookupOnly("items are found by id")
 public final class DeliversWhatWasPublished implements Invariant {
-    /** A sparse bit set of item ids, 64 per word. */
-    private final Map<Long, long[]> published = new HashMap<>();
-
-    private final Map<Long, long[]> delivered = new HashMap<>();
+    private final SeenItems published = new SeenItems();
+    private final SeenItems delivered = new SeenItems();
 
     /** Avoids repeated lookups: in a large cluster, consecutive deliveries are usually of the same item. */
     private long lastItem = Long.MIN_VALUE;
@@ -29,7 +23,7 @@ public final class DeliversWhatWasPublished implements Invariant {
 
     /** Registers an item that exists from the start, without a client publishing it. */
     public void seed(long item) {
-        add(published, item);
+        published.add(item);
     }
 
     @Override
@@ -53,18 +47,18 @@ public final class DeliversWhatWasPublished implements Invariant {
             deliveries++;
             if (delivery.item() != lastItem) {
                 lastItem = delivery.item();
-                if (!contains(published, lastItem)) {
+                if (!published.contains(lastItem)) {
                     throw violation("node " + node + " delivered " + lastItem + ", which no client published")
                             .rule("not-published")
                             .nodes(node)
                             .item(lastItem);
                 }
-                add(delivered, lastItem);
+                delivered.add(lastItem);
             }
         } else if (event instanceof ClientEvent.Invoked invoked) {
-            add(published, invoked.operationId());
+            published.add(invoked.operationId());
         } else if (event instanceof ClientEvent.Succeeded acknowledged
-                && !contains(delivered, acknowledged.operationId())) {
+                && !delivered.contains(acknowledged.operationId())) {
             long item = acknowledged.operationId();
             throw violation("item " + item + " was acknowledged to client " + node + ", but no node delivered it")
                     .rule("acknowledged-not-delivered")
@@ -72,15 +66,5 @@ public final class DeliversWhatWasPublished implements Invariant {
                     .operation(item)
                     .item(item);
         }
-    }
-
-    private static void add(Map<Long, long[]> items, long item) {
-        items.computeIfAbsent(Math.floorDiv(item, Long.SIZE), index -> new long[1])[0] |=
-                1L << Math.floorMod(item, Long.SIZE);
-    }
-
-    private static boolean contains(Map<Long, long[]> items, long item) {
-        long[] word = items.get(Math.floorDiv(item, Long.SIZE));
-        return word != null && (word[0] & 1L << Math.floorMod(item, Long.SIZE)) != 0;
     }
 }

@@ -6,6 +6,7 @@ import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.random.Mix;
 import java.util.BitSet;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Measures the delivery time of items whose first {@link Delivery} is at their origin. */
 @Internal
@@ -13,6 +14,7 @@ public abstract class ItemDeliveryTimes extends DeliveryTimes {
     private static final int FILTER_MASK = (1 << 16) - 1;
 
     private final int replicas;
+    private final @Nullable ExpiredItems expired;
     private final SeenItems seen = new SeenItems();
 
     /** A Bloom filter of the items from before the sampling, which saves a lookup for most deliveries. */
@@ -20,7 +22,13 @@ public abstract class ItemDeliveryTimes extends DeliveryTimes {
 
     /** Creates a measure in which the nodes below {@code replicas} await items whenever they are up. */
     protected ItemDeliveryTimes(int replicas) {
+        this(replicas, null);
+    }
+
+    /** Creates a measure of items that may expire. */
+    protected ItemDeliveryTimes(int replicas, @Nullable ExpiredItems expired) {
         super(replicas);
+        this.expired = expired;
         this.replicas = replicas;
     }
 
@@ -37,6 +45,9 @@ public abstract class ItemDeliveryTimes extends DeliveryTimes {
             addNode(node);
         } else if (event instanceof NodeLifecycle.Crashed) {
             removeNode(timeNanos, node);
+        }
+        if (expired != null && expired.observe(timeNanos, node, event)) {
+            fold(expired);
         }
     }
 

@@ -1,11 +1,13 @@
 package dev.lockstep.gossip.broadcast;
 
+import dev.lockstep.gossip.ExpiredItems;
 import dev.lockstep.gossip.ItemDeliveryTimes;
+import dev.lockstep.protocol.Cluster;
 
 /** Measures the delivery time of the same messages as {@link BroadcastMeasure}. */
 final class BroadcastDeliveryTimes extends ItemDeliveryTimes {
-    BroadcastDeliveryTimes(int replicas) {
-        super(replicas);
+    BroadcastDeliveryTimes(BroadcastOptions options, Cluster cluster) {
+        super(cluster.replicas(), new ExpiredItems(cluster.replicas(), options.generationNanos(cluster)));
     }
 
     @Override

@@ -3,14 +3,20 @@ package dev.lockstep.gossip.broadcast;
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
 import dev.lockstep.gossip.Cohort;
+import dev.lockstep.gossip.ExpiredItems;
+import dev.lockstep.gossip.SeenItems;
+import dev.lockstep.gossip.SpreadTimes;
+import dev.lockstep.gossip.Totals;
+import dev.lockstep.gossip.Totals.Quantity;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.SpreadMeasure;
 import java.util.BitSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.Map;
 import java.util.function.LongPredicate;
 
 /**
@@ -20,9 +26,26 @@ import java.util.function.LongPredicate;
  */
 final class BroadcastMeasure implements SpreadMeasure {
 
+    private static final Quantity<Spread> IS_COMPLETE = Quantity.of(spread -> spread.isComplete() ? 1 : 0);
+    private static final Quantity<Spread> RELIABILITY =
+            Quantity.of(spread -> Math.min(1, spread.delivered / (double) spread.liveNodes));
+    private static final Quantity<Spread> REDUNDANT = Quantity.of(spread -> spread.redundant);
+    private static final Quantity<Spread> NECESSARY = Quantity.of(spread -> spread.delivered - 1);
+    private static final Quantity<Spread> SPURIOUS_GRAFTS = Quantity.of(spread -> spread.spuriousGrafts);
+    private static final Quantity<Spread> NANOS = Quantity.of(Spread::nanos);
+    private static final Quantity<Spread> LAST_HOPS = new Quantity<>(Spread::hasDelay, spread -> spread.lastHops);
+    private static final Quantity<Spread> LAST_SECONDS =
+            new Quantity<>(Spread::hasDelay, spread -> spread.nanos() / NANOS_PER_SECOND);
+
     private final int replicas;
     private final long repairNanos;
-    private final SortedMap<Long, Spread> messages = new TreeMap<>();
+
+    /** The messages that are not folded, in the order of their start. */
+    private final Map<Long, Spread> messages = new LinkedHashMap<>();
+
+    private final ExpiredItems expired;
+    private final Folded inWindow = new Folded();
+    private final Folded outside = new Folded();
     private final int[] neighbours;
     private final boolean[] isUp;
     private int up;
@@ -48,9 +71,17 @@ final class BroadcastMeasure implements SpreadMeasure {
             this.lastNanos = startNanos;
         }
 
+        boolean isComplete() {
+            return delivered >= liveNodes;
+        }
+
+        long nanos() {
+            return lastNanos - startNanos;
+        }
+
         /** Returns when all had delivered the message, or when it had made no progress for {@code quietNanos}. */
         long finishNanos(long quietNanos, long endNanos) {
-            if (delivered >= liveNodes) {
+            if (isComplete()) {
                 return lastNanos;
             }
             return endNanos - lastNanos >= quietNanos ? lastNanos + quietNanos : UNKNOWN;
@@ -62,7 +93,41 @@ final class BroadcastMeasure implements SpreadMeasure {
         }
     }
 
+    /** Messages that have expired. */
+    private static final class Folded {
+        private final SeenItems ids = new SeenItems();
+        private final Totals<Spread> totals = new Totals<>(List.of(
+                IS_COMPLETE, RELIABILITY, REDUNDANT, NECESSARY, SPURIOUS_GRAFTS, NANOS, LAST_HOPS, LAST_SECONDS));
+        private final SpreadTimes complete = new SpreadTimes();
+        private final SpreadTimes incomplete = new SpreadTimes();
+        private long lastCompleteNanos;
+        private long lastIncompleteNanos;
+
+        /** The copies that arrived after their message had expired. */
+        private long lateCopies;
+
+        void add(long id, Spread spread) {
+            ids.add(id);
+            totals.add(spread);
+            if (spread.isComplete()) {
+                complete.add(SpreadTimes.rounded(spread.nanos()), true, 1);
+                lastCompleteNanos = Math.max(lastCompleteNanos, spread.lastNanos);
+            } else {
+                incomplete.add(SpreadTimes.rounded(spread.nanos()), true, 1);
+                lastIncompleteNanos = Math.max(lastIncompleteNanos, spread.lastNanos);
+            }
+        }
+
+        Cohort.Earlier<Spread> asEarlier(long quietNanos) {
+            SpreadTimes times = complete.copy();
+            times.addDelayed(incomplete, quietNanos);
+            long lastNanos = incomplete.isEmpty() ? 0 : lastIncompleteNanos + quietNanos;
+            return new Cohort.Earlier<>(totals, times, Math.max(lastCompleteNanos, lastNanos));
+        }
+    }
+
     BroadcastMeasure(BroadcastOptions options, Cluster cluster) {
+        expired = new ExpiredItems(cluster.replicas(), options.generationNanos(cluster));
         repairNanos = options.graftTimeout().plus(options.keepAlive()).toNanos();
         replicas = cluster.replicas();
         neighbours = new int[replicas];
@@ -72,7 +137,9 @@ final class BroadcastMeasure implements SpreadMeasure {
     @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
         if (event instanceof BroadcastEvent.Broadcast broadcast) {
-            messages.putIfAbsent(broadcast.message(), new Spread(timeNanos, up));
+            if (!inWindow.ids.contains(broadcast.message()) && !outside.ids.contains(broadcast.message())) {
+                messages.putIfAbsent(broadcast.message(), new Spread(timeNanos, up));
+            }
         } else if (event instanceof BroadcastEvent.Delivered delivered) {
             Spread spread = messages.get(delivered.message());
             // a node that forgot a message in a crash may deliver it again
@@ -88,6 +155,8 @@ final class BroadcastMeasure implements SpreadMeasure {
                 spread.redundant++;
                 spread.spuriousGrafts += spread.grafters.get(node) ? 1 : 0;
                 spread.grafters.clear(node);
+            } else {
+                (inWindow.ids.contains(copy.message()) ? inWindow : outside).lateCopies++;
             }
         } else if (event instanceof BroadcastEvent.Grafted graft) {
             grafts++;
@@ -99,6 +168,21 @@ final class BroadcastMeasure implements SpreadMeasure {
             neighbours[node] = changed.neighbours();
         } else if (event instanceof NodeLifecycle && node >= 0 && node < replicas) {
             observeLifecycle(node, event);
+        }
+        if (expired.observe(timeNanos, node, event)) {
+            foldExpired();
+        }
+    }
+
+    private void foldExpired() {
+        Iterator<Map.Entry<Long, Spread>> oldestFirst = messages.entrySet().iterator();
+        while (oldestFirst.hasNext()) {
+            Map.Entry<Long, Spread> message = oldestFirst.next();
+            if (!expired.contains(message.getKey())) {
+                return;
+            }
+            (window.test(message.getValue().startNanos) ? inWindow : outside).add(message.getKey(), message.getValue());
+            oldestFirst.remove();
         }
     }
 
@@ -122,47 +206,47 @@ final class BroadcastMeasure implements SpreadMeasure {
     }
 
     /** As with requests, an empty window is replaced by the whole run. */
+    private boolean isWindowEmpty() {
+        return inWindow.totals.items() == 0
+                && messages.values().stream().noneMatch(spread -> window.test(spread.startNanos));
+    }
+
+    private Folded folded() {
+        return isWindowEmpty() ? outside : inWindow;
+    }
+
     private Cohort<Spread> cohort(long endNanos) {
-        List<Spread> inWindow = messages.values().stream()
-                .filter(spread -> window.test(spread.startNanos))
+        boolean isWholeRun = isWindowEmpty();
+        List<Spread> measured = messages.entrySet().stream()
+                .sorted(Map.Entry.comparingByKey())
+                .map(Map.Entry::getValue)
+                .filter(spread -> isWholeRun || window.test(spread.startNanos))
                 .toList();
-        List<Spread> measured = inWindow.isEmpty() ? List.copyOf(messages.values()) : inWindow;
         // on a slow network, a hop can take longer than a repair
-        double meanNanos = measured.stream()
-                .mapToDouble(spread -> spread.lastNanos - spread.startNanos)
-                .average()
-                .orElse(0);
+        double meanNanos = folded().totals.with(measured, NANOS).getAverage();
         long quietNanos = Math.max(repairNanos, (long) (2 * meanNanos));
         return new Cohort<>(
-                measured, spread -> spread.startNanos, spread -> spread.finishNanos(quietNanos, endNanos), endNanos);
+                folded().asEarlier(quietNanos),
+                measured,
+                spread -> spread.startNanos,
+                spread -> spread.finishNanos(quietNanos, endNanos),
+                endNanos);
     }
 
     @Override
     public void report(long endNanos, Report report) {
         Cohort<Spread> cohort = cohort(endNanos);
-        report.put("messagesBroadcast", messages.size());
-        cohort.putReach(report, "deliveredToAll", spread -> spread.delivered >= spread.liveNodes ? 1 : 0);
-        cohort.putReach(report, "reliability", spread -> Math.min(1, spread.delivered / (double) spread.liveNodes));
-        report.putRatio(
-                "relativeMessageRedundancy",
-                cohort.decided().stream()
-                        .mapToDouble(spread -> spread.redundant)
-                        .sum(),
-                cohort.decided().stream()
-                        .mapToLong(spread -> spread.delivered - 1L)
-                        .sum());
-        cohort.putMean(report, "lastDeliveryHops", Spread::hasDelay, spread -> spread.lastHops);
-        cohort.putMean(
-                report,
-                "lastDeliverySeconds",
-                Spread::hasDelay,
-                spread -> (spread.lastNanos - spread.startNanos) / NANOS_PER_SECOND);
-        report.put("grafts", grafts);
         report.put(
-                "spuriousGrafts",
-                cohort.decided().stream()
-                        .mapToLong(spread -> spread.spuriousGrafts)
-                        .sum());
+                "messagesBroadcast",
+                Math.toIntExact(inWindow.totals.items() + outside.totals.items() + messages.size()));
+        cohort.putReach(report, "deliveredToAll", IS_COMPLETE);
+        cohort.putReach(report, "reliability", RELIABILITY);
+        report.putRatio("relativeMessageRedundancy", cohort.ofDecided(REDUNDANT).getSum() + folded().lateCopies, (long)
+                cohort.ofDecided(NECESSARY).getSum());
+        cohort.putMean(report, "lastDeliveryHops", LAST_HOPS);
+        cohort.putMean(report, "lastDeliverySeconds", LAST_SECONDS);
+        report.put("grafts", grafts);
+        report.put("spuriousGrafts", (long) cohort.ofDecided(SPURIOUS_GRAFTS).getSum());
         long links = 0;
         long alone = 0;
         for (int node = 0; node < replicas; node++) {

@@ -1,11 +1,17 @@
 package dev.lockstep.gossip.rumor;
 
+import dev.lockstep.gossip.ExpiredItems;
 import dev.lockstep.gossip.ItemDeliveryTimes;
+import dev.lockstep.protocol.Cluster;
 
 /** Measures the delivery time of rumors. */
 final class RumorDeliveryTimes extends ItemDeliveryTimes {
-    RumorDeliveryTimes(int replicas) {
-        super(replicas);
+    RumorDeliveryTimes(RumorOptions options, Cluster cluster) {
+        super(
+                cluster.replicas(),
+                options.removal() == RumorOptions.Removal.NEVER
+                        ? null
+                        : new ExpiredItems(cluster.replicas(), options.generationNanos(cluster)));
     }
 
     @Override

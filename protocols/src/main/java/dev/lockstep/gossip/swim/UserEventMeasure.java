@@ -4,8 +4,12 @@ import dev.lockstep.gossip.SpreadTimes;
 import dev.lockstep.gossip.swim.UserEventTracker.Spread;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.SpreadMeasure;
-import java.util.BitSet;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.LongPredicate;
 
 /**
@@ -13,16 +17,24 @@ import java.util.function.LongPredicate;
  * that lacks it goes down. Fractions cover the events before the oldest one in flight, as in a {@link dev.lockstep.gossip.Cohort}.
  */
 final class UserEventMeasure implements SpreadMeasure {
+    private static final int SPARE_ENTRIES = 256;
+
     private final UserEventTracker tracker = new UserEventTracker(this::finish);
     private final SpreadTimes times = new SpreadTimes();
 
-    // the finished events of the window, by index
-    private final BitSet finished = new BitSet();
-    private final BitSet repaired = new BitSet();
-    private final BitSet interrupted = new BitSet();
+    /** The finished events of the window. An entry counts those from its index to the next entry or pending event. */
+    private NavigableMap<Integer, Counts> finished = new TreeMap<>();
 
     private LongPredicate window = startNanos -> true;
     private long lastFinishNanos;
+
+    private record Counts(long events, long repaired, long interrupted) {
+        static final Counts NONE = new Counts(0, 0, 0);
+
+        Counts plus(Counts other) {
+            return new Counts(events + other.events, repaired + other.repaired, interrupted + other.interrupted);
+        }
+    }
 
     @Override
     public void restrictTo(LongPredicate window) {
@@ -32,13 +44,25 @@ final class UserEventMeasure implements SpreadMeasure {
     @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
         tracker.observe(timeNanos, node, event);
+        if (finished.size() > 2 * tracker.pending().size() + SPARE_ENTRIES) {
+            mergeFinished();
+        }
+    }
+
+    /** Leaves one entry after each pending event, since only such an event can end the cohort. */
+    private void mergeFinished() {
+        NavigableSet<Integer> starts = new TreeSet<>();
+        tracker.pending().forEach(spread -> starts.add(spread.index + 1));
+        NavigableMap<Integer, Counts> merged = new TreeMap<>();
+        finished.forEach((index, counts) ->
+                merged.merge(Objects.requireNonNullElse(starts.floor(index), 0), counts, Counts::plus));
+        finished = merged;
     }
 
     private void finish(Spread spread, long timeNanos) {
         if (window.test(spread.startNanos)) {
-            finished.set(spread.index);
-            repaired.set(spread.index, spread.isRepaired);
-            interrupted.set(spread.index, spread.isInterrupted);
+            finished.merge(
+                    spread.index, new Counts(1, spread.isRepaired ? 1 : 0, spread.isInterrupted ? 1 : 0), Counts::plus);
             times.add(SpreadTimes.rounded(timeNanos - spread.startNanos), !spread.isInterrupted, 1);
             lastFinishNanos = timeNanos;
         }
@@ -74,12 +98,13 @@ final class UserEventMeasure implements SpreadMeasure {
         List<Spread> overdue = pending.stream()
                 .takeWhile(spread -> times.isOverdue(endNanos - spread.startNanos))
                 .toList();
-        int until = overdue.size() < pending.size() ? pending.get(overdue.size()).index : finished.length();
-        int events = finished.get(0, until).cardinality() + overdue.size();
-        long allRepaired = repaired.get(0, until).cardinality()
+        int until = overdue.size() < pending.size() ? pending.get(overdue.size()).index : Integer.MAX_VALUE;
+        Counts before = finished.headMap(until).values().stream().reduce(Counts.NONE, Counts::plus);
+        long events = before.events + overdue.size();
+        long allRepaired = before.repaired
                 + overdue.stream().filter(spread -> spread.isRepaired).count();
         report.putRatio("userEventsIncomplete", overdue.size(), events);
-        report.putRatio("userEventsInterrupted", interrupted.get(0, until).cardinality(), events);
+        report.putRatio("userEventsInterrupted", (double) before.interrupted, events);
         report.putRatio("userEventsRepaired", (double) allRepaired, events);
     }
 }
