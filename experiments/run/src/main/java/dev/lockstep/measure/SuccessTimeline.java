@@ -7,13 +7,11 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ClientEvent;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A timeline of successful operations in 100 ms bins, used to detect when throughput has recovered. Each bin takes 28
- * bytes and stores its counts, its first and last success, and its longest gap.
+ * A timeline of successful operations in 100 ms bins, used to detect when throughput has recovered. A bin takes about five bytes.
  */
 public final class SuccessTimeline implements Observer {
 
@@ -33,27 +31,38 @@ public final class SuccessTimeline implements Observer {
 
     private static final double RECOVERED_SHARE = 0.8;
 
-    private long[] counts = new long[64];
-    private int[] firstNanos = new int[64];
-    private int[] lastNanos = new int[64];
-    private int[] gapNanos = new int[64];
-    private int[] gapEndNanos = new int[64];
-    private int[] offered = new int[64];
+    private final PackedCounts counts = new PackedCounts();
+    private final PackedCounts offered = new PackedCounts();
+
+    // times within a bin
+    private final PackedCounts firstNanos = new PackedCounts();
+    private final PackedCounts lastNanos = new PackedCounts();
+    private final PackedCounts gapNanos = new PackedCounts();
+    private final PackedCounts gapEndNanos = new PackedCounts();
+
+    /** Only the deprecated {@link #longestOutageSeconds} needs the gaps and the last success of each bin. */
+    private final boolean keepsGaps;
+
     private final boolean isLoadIndependent;
     private int maxBinsInStep = MAX_BINS_IN_STEP;
 
     /** Creates a timeline that expects throughput to return to its earlier level, whatever the load. */
     public SuccessTimeline() {
-        this(false);
+        this(false, true);
     }
 
     /**
-     * Creates a timeline.
+     * Creates a timeline that measures only recovery.
      *
      * @param isLoadIndependent whether the offered load does not react to the cluster. Operations that were not offered are then not missed
      */
     @Internal
     public SuccessTimeline(boolean isLoadIndependent) {
+        this(isLoadIndependent, false);
+    }
+
+    private SuccessTimeline(boolean isLoadIndependent, boolean keepsGaps) {
+        this.keepsGaps = keepsGaps;
         this.isLoadIndependent = isLoadIndependent;
     }
 
@@ -74,36 +83,23 @@ public final class SuccessTimeline implements Observer {
         if (event instanceof ClientEvent.Succeeded) {
             succeeded(timeNanos);
         } else if (event instanceof ClientEvent.Invoked) {
-            int bin = allocateBin(timeNanos);
-            offered[bin]++;
+            offered.increment(Math.toIntExact(timeNanos / BIN_NANOS));
         }
-    }
-
-    private int allocateBin(long timeNanos) {
-        int bin = Math.toIntExact(timeNanos / BIN_NANOS);
-        if (bin >= counts.length) {
-            int capacity = Math.max(bin + 1, counts.length * 2);
-            counts = Arrays.copyOf(counts, capacity);
-            firstNanos = Arrays.copyOf(firstNanos, capacity);
-            lastNanos = Arrays.copyOf(lastNanos, capacity);
-            gapNanos = Arrays.copyOf(gapNanos, capacity);
-            gapEndNanos = Arrays.copyOf(gapEndNanos, capacity);
-            offered = Arrays.copyOf(offered, capacity);
-        }
-        return bin;
     }
 
     private void succeeded(long timeNanos) {
-        int bin = allocateBin(timeNanos);
-        int within = (int) (timeNanos % BIN_NANOS);
-        if (counts[bin] == 0) {
-            firstNanos[bin] = within;
-        } else if (within - lastNanos[bin] > gapNanos[bin]) {
-            gapNanos[bin] = within - lastNanos[bin];
-            gapEndNanos[bin] = within;
+        int bin = Math.toIntExact(timeNanos / BIN_NANOS);
+        long within = timeNanos % BIN_NANOS;
+        if (counts.get(bin) == 0) {
+            firstNanos.set(bin, within);
+        } else if (keepsGaps && within - lastNanos.get(bin) > gapNanos.get(bin)) {
+            gapNanos.set(bin, within - lastNanos.get(bin));
+            gapEndNanos.set(bin, within);
         }
-        lastNanos[bin] = within;
-        counts[bin]++;
+        if (keepsGaps) {
+            lastNanos.set(bin, within);
+        }
+        counts.increment(bin);
     }
 
     /**
@@ -115,14 +111,17 @@ public final class SuccessTimeline implements Observer {
      */
     @Deprecated
     public double longestOutageSeconds(long fromNanos, long untilNanos) {
+        if (!keepsGaps) {
+            throw new IllegalStateException("this timeline measures only recovery");
+        }
         long last = fromNanos;
         long longest = 0;
-        for (int bin = (int) (fromNanos / BIN_NANOS); bin < counts.length && bin * BIN_NANOS < untilNanos; bin++) {
-            if (counts[bin] > 0) {
+        for (int bin = (int) (fromNanos / BIN_NANOS); bin < counts.limit() && bin * BIN_NANOS < untilNanos; bin++) {
+            if (counts.get(bin) > 0) {
                 long start = bin * BIN_NANOS;
-                longest = Math.max(longest, Math.min(untilNanos, start + firstNanos[bin]) - last);
+                longest = Math.max(longest, Math.min(untilNanos, start + firstNanos.get(bin)) - last);
                 longest = Math.max(longest, gapWithin(bin, fromNanos, untilNanos));
-                last = Math.max(last, start + lastNanos[bin]);
+                last = Math.max(last, start + lastNanos.get(bin));
             }
         }
         return Math.max(longest, untilNanos - last) / NANOS_PER_SECOND;
@@ -130,8 +129,8 @@ public final class SuccessTimeline implements Observer {
 
     /** Returns the overlap of a bin's longest gap with the given interval. */
     private long gapWithin(int bin, long fromNanos, long untilNanos) {
-        long end = bin * BIN_NANOS + gapEndNanos[bin];
-        return Math.min(untilNanos, end) - Math.max(fromNanos, end - gapNanos[bin]);
+        long end = bin * BIN_NANOS + gapEndNanos.get(bin);
+        return Math.min(untilNanos, end) - Math.max(fromNanos, end - gapNanos.get(bin));
     }
 
     /**
@@ -200,11 +199,11 @@ public final class SuccessTimeline implements Observer {
             return true;
         }
         int end = (int) (untilNanos / BIN_NANOS);
-        if (baseline.end >= end || (isLoadIndependent && offered(baseline.end, end) == 0)) {
+        if (baseline.end >= end || (isLoadIndependent && offered.sum(baseline.end, end) == 0)) {
             return false;
         }
         int lastSteps = end - STEPS * baseline.binsInStep;
-        return lastSteps >= baseline.end && (baseline.perStep >= MIN_IN_STEP || sum(lastSteps, end) == 0);
+        return lastSteps >= baseline.end && (baseline.perStep >= MIN_IN_STEP || counts.sum(lastSteps, end) == 0);
     }
 
     /**
@@ -214,7 +213,7 @@ public final class SuccessTimeline implements Observer {
     private @Nullable Baseline baseline(long fromNanos, long startNanos) {
         int until = (int) (fromNanos / BIN_NANOS);
         int from = Math.max(until - BASELINE_BINS, (int) ((startNanos + BIN_NANOS - 1) / BIN_NANOS));
-        double perBin = from >= until ? 0 : (double) sum(from, until) / (until - from);
+        double perBin = from >= until ? 0 : (double) counts.sum(from, until) / (until - from);
         if (perBin == 0) {
             return null;
         }
@@ -229,33 +228,20 @@ public final class SuccessTimeline implements Observer {
         double demanded = 0;
         for (int step = 0; step < STEPS; step++) {
             int start = from + step * binsInStep;
-            credited += Math.min(expected, sum(start, start + binsInStep));
-            demanded += isLoadIndependent ? Math.min(expected, offered(start, start + binsInStep)) : expected;
+            credited += Math.min(expected, counts.sum(start, start + binsInStep));
+            demanded += isLoadIndependent ? Math.min(expected, offered.sum(start, start + binsInStep)) : expected;
         }
         // far more successes than offers come from a backlog, so their rate is all that the cluster can serve
         boolean isDraining = RECOVERED_SHARE * credited > demanded;
         return credited > 0 && credited >= RECOVERED_SHARE * (isDraining ? STEPS * expected : demanded);
     }
 
-    private int offered(int from, int until) {
-        return Arrays.stream(offered, Math.min(from, offered.length), Math.min(until, offered.length))
-                .sum();
-    }
-
     /** Returns the time of the first success in or after a bin. There must be one. */
     private long firstSuccessNanos(int from) {
         int bin = from;
-        while (counts[bin] == 0) {
+        while (counts.get(bin) == 0) {
             bin++;
         }
-        return bin * BIN_NANOS + firstNanos[bin];
-    }
-
-    private long sum(int from, int until) {
-        long sum = 0;
-        for (int bin = from; bin < Math.min(until, counts.length); bin++) {
-            sum += counts[bin];
-        }
-        return sum;
+        return bin * BIN_NANOS + firstNanos.get(bin);
     }
 }
