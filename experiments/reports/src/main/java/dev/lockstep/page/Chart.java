@@ -46,6 +46,11 @@ public record Chart(String title, ChartAxis x, ChartAxis y, List<Series> series,
         return series.stream().filter(one -> !one.form().isMark()).toList();
     }
 
+    /** Returns the number of plotted points. */
+    int points() {
+        return plotted().stream().mapToInt(one -> one.points().size()).sum();
+    }
+
     boolean hasMark(Series plotted, Point point, Form mark) {
         return series.stream()
                 .anyMatch(one -> one.form() == mark

@@ -3,9 +3,11 @@ package dev.lockstep.page;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
@@ -19,7 +21,42 @@ final class Downsampling {
     /** The rows that a series may have, however many series there are. */
     private static final int MIN_ROWS = 20;
 
+    /** The points that the lines of a plot share. */
+    private static final int MAX_PLOTTED_POINTS = 10_000;
+
+    /** The points that a line may have, however many lines there are. */
+    private static final int MIN_PLOTTED_POINTS = 200;
+
     private Downsampling() {}
+
+    /** Returns a chart whose long lines are reduced to about the resolution of a screen, each by itself. */
+    static Chart forPlot(Chart chart) {
+        if (chart.x().hasCategories() || chart.y().hasCategories() || chart.points() <= MAX_PLOTTED_POINTS) {
+            return chart;
+        }
+        int limit = Math.max(
+                MIN_PLOTTED_POINTS, MAX_PLOTTED_POINTS / chart.plotted().size());
+        List<Series> series = new ArrayList<>();
+        Set<Point> retained = new HashSet<>();
+        for (Series one : chart.plotted()) {
+            List<Point> points = one.points();
+            if (one.form() != Form.POINTS && points.size() > limit) {
+                BitSet indexes = new BitSet();
+                addExtremes(points, limit / 2, indexes);
+                points = indexes.stream().mapToObj(points::get).toList();
+            }
+            retained.addAll(points);
+            series.add(new Series(one.name(), one.form(), points, one.tone()));
+        }
+        for (Series marks : chart.series()) {
+            if (marks.form().isMark()) {
+                List<Point> points =
+                        marks.points().stream().filter(retained::contains).toList();
+                series.add(new Series(marks.name(), marks.form(), points, marks.tone()));
+            }
+        }
+        return new Chart(chart.title(), chart.x(), chart.y(), series, chart.bands());
+    }
 
     /** Returns the reduced chart. Categories are never omitted. */
     static Chart of(Chart chart) {
@@ -78,8 +115,8 @@ final class Downsampling {
         Comparator<Integer> byValue =
                 Comparator.comparingDouble(index -> points.get(index).y());
         for (int bucket = 0; bucket < buckets; bucket++) {
-            int from = bucket * points.size() / buckets;
-            int until = (bucket + 1) * points.size() / buckets;
+            int from = (int) ((long) bucket * points.size() / buckets);
+            int until = (int) ((bucket + 1L) * points.size() / buckets);
             List<Integer> present = IntStream.range(from, until)
                     .filter(index -> !Double.isNaN(points.get(index).y()))
                     .boxed()

@@ -210,10 +210,16 @@ final class HtmlWriter {
     }
 
     private void add(Chart chart, List<Band> legend) {
-        begin(chart.title(), ChartData.of(chart));
+        Chart plot = Downsampling.forPlot(chart);
+        boolean isReduced = plot.points() < chart.points();
+        begin(chart.title(), ChartData.of(plot));
         addLegend(legend);
+        if (isReduced) {
+            add(new Prose("The chart shows " + plot.points() + " of " + chart.points()
+                    + " points, and its table fewer. Both include the extremes."));
+        }
         html.append("<details>\n<summary>Data</summary>\n");
-        add(ChartTable.of(chart));
+        add(ChartTable.of(isReduced ? Downsampling.of(chart) : chart));
         if (!chart.bands().isEmpty()) {
             add(ChartTable.ofBands(chart));
         }

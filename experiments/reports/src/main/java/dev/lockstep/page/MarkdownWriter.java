@@ -61,17 +61,13 @@ final class MarkdownWriter {
         paragraph("### " + MarkdownText.oneLine(chart.title()));
         Chart shown = Downsampling.of(chart);
         add(ChartTable.of(shown));
-        if (points(shown) < points(chart)) {
-            paragraph(points(shown) + " of " + points(chart)
-                    + " points, including the extremes; the HTML report has all of them.");
+        if (shown.points() < chart.points()) {
+            paragraph(shown.points() + " of " + chart.points()
+                    + " points, including the extremes; the HTML report has more.");
         }
         if (!chart.bands().isEmpty()) {
             add(ChartTable.ofBands(chart));
         }
-    }
-
-    private static int points(Chart chart) {
-        return chart.plotted().stream().mapToInt(one -> one.points().size()).sum();
     }
 
     private void add(Table table) {

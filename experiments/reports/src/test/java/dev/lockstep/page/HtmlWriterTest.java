@@ -8,6 +8,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -39,6 +40,23 @@ class HtmlWriterTest {
             assertThat(html).contains("'sha256-" + Base64.getEncoder().encodeToString(digest) + "'");
         }
         assertThat(scripts.find()).isFalse();
+    }
+
+    @Tag("ci")
+    @Test
+    void aLongLineKeepsItsPeakAndItsGapOnASmallPage() {
+        List<Point> points = IntStream.range(0, 100_000)
+                .mapToObj(x -> Point.of(x, x == 54_321 ? 777_777 : x == 12_345 ? Double.NaN : x % 7))
+                .toList();
+        ChartAxis axis = ChartAxis.linear("time", "s");
+        Chart chart = Chart.of("long", axis, axis, List.of(new Series("line", Form.LINE, points)));
+
+        String html = HtmlWriter.write(new Page("t", "", List.of(Section.of("h", chart))));
+
+        assertThat(html.length() - HtmlWriter.write(Pages.everything()).length())
+                .isLessThan(300_000);
+        assertThat(html).containsPattern("54321(.0)?,777777").containsPattern("12345(.0)?,null");
+        assertThat(html).contains("of 100000 points");
     }
 
     @Test

@@ -53,7 +53,7 @@ class MarkdownWriterTest {
                 .contains(
                         "| 0 | 0 |",
                         "| 599 | 1,198 |",
-                        "80 of 600 points, including the extremes; the HTML report has all of them.");
+                        "80 of 600 points, including the extremes; the HTML report has more.");
         assertThat(markdown.lines().filter(line -> line.startsWith("| "))).hasSize(82);
     }
 
