@@ -77,6 +77,21 @@ public final class SizeHistory {
         }
     }
 
+    /** Drops every second sample. */
+    void thin() {
+        for (int index = times.size() / 2 * 2 - 1; index > 0; index -= 2) {
+            times.remove(index);
+        }
+        thin(root);
+    }
+
+    private static void thin(Series series) {
+        series.points.removeIf(point -> point.sample % 2 == 1);
+        series.points.replaceAll(point -> new Point(point.sample / 2, point.ownBytes, point.items, point.totalBytes));
+        series.children.values().forEach(SizeHistory::thin);
+        series.children.values().removeIf(child -> child.points.isEmpty());
+    }
+
     /** Returns a map or set that was already filled when it was first seen. Adding the same keys again shows no growth. */
     public Optional<String> prefilledField() {
         return prefilled.stream().findFirst();
