@@ -1,0 +1,52 @@
+package dev.lockstep.memory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.scenario.Run;
+import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.Scenario;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The law of long runs: ten times the duration needs little more memory. {@code LongRunBenchmark} measures it on the heap. */
+class LongRunsTest {
+
+    /** The histograms of spread times are bounded, but still filling. Keeping the items would take 8 MB. */
+    private static final long ALLOWANCE_BYTES = 2_000_000;
+
+    @Tag("ci")
+    @ParameterizedTest
+    @ValueSource(strings = {"rumor", "broadcast"})
+    void itemsAreNotKept(String protocol) {
+        requireFlat("protocol: " + protocol + ", nodes: 3, duration: 150m, workload: {openLoop: {rate: 3}}");
+    }
+
+    @Tag("full")
+    @ParameterizedTest
+    @ValueSource(strings = {"gossip", "rumor", "broadcast", "swim"})
+    void churnLeavesLittle(String protocol) {
+        requireFlat("protocol: " + protocol + ", nodes: 4, duration: 150m,"
+                + " workload: {openLoop: {rate: 3, operations: {keys: {count: 10}}}},"
+                + " churn: {nodes: 30%, every: {exponential: {mean: 5m}}, lasts: {exponential: {mean: 10s}}}");
+    }
+
+    private static void requireFlat(String fields) {
+        Run run = Runner.prepare(Scenario.fromYaml("{" + fields + "}"), 1);
+        List<Long> bytes = new ArrayList<>();
+        RunResult result = run.execute((nowNanos, endNanos, events) -> {
+            if (bytes.size() < 2 && nowNanos >= (bytes.isEmpty() ? endNanos / 10 : endNanos)) {
+                ObjectGraph graph = new ObjectGraph(HeapLayout.MODEL, object -> false);
+                graph.add("", run);
+                bytes.add(graph.measure(work -> true).orElseThrow().totalBytes());
+            }
+        });
+
+        assertThat(result.violations()).isEmpty();
+        assertThat(bytes.get(0)).as("the traversal reaches the run's state").isGreaterThan(100_000);
+        assertThat(bytes.get(1)).isLessThan(bytes.get(0) * 5 / 4 + ALLOWANCE_BYTES);
+    }
+}
