@@ -166,7 +166,7 @@ public final class ClusterMemory {
                         >= LOADED_WRITES * scenario.groups();
     }
 
-    private double ampleBytes() {
+    double ampleBytes() {
         return ampleBytes(
                 scenario.groups(), scenario.nodes() / scenario.groups(), scenario.clients() / scenario.groups());
     }
