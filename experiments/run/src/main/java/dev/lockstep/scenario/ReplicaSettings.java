@@ -40,15 +40,19 @@ public record ReplicaSettings(NavigableMap<Long, Deployment<?>> deployments, Cos
         boolean mergesMaps =
                 common.capabilities().isUpgradable() && RuntimeFeature.UPGRADES.isIn(scenario.effectiveRevision());
         for (int i = 0; i < overrides.size(); i++) {
+            NodeOverride override = overrides.get(i);
+            // applying an override costs as much as hundreds of events, so replicas with equal settings share the
+            // result
+            Map<ReplicaSettings, ReplicaSettings> applied = new LinkedHashMap<>();
             try {
-                for (int node : overrides.get(i).nodes()) {
+                for (int node : override.nodes()) {
                     if (node < 0 || node >= scenario.nodes()) {
                         throw new IllegalArgumentException(
                                 "nodes=" + node + " must be a replica between 0 and " + (scenario.nodes() - 1));
                     }
-                    if (!overrides.get(i).appliesLive()) {
+                    if (!override.appliesLive()) {
                         ReplicaSettings before = byNode.computeIfAbsent(node, id -> of(scenario, common.ofReplica(id)));
-                        byNode.put(node, before.with(overrides.get(i), mergesMaps));
+                        byNode.put(node, applied.computeIfAbsent(before, first -> first.with(override, mergesMaps)));
                     }
                 }
             } catch (IllegalArgumentException e) {

@@ -61,6 +61,26 @@ class NodeOverrideTest {
     }
 
     @Test
+    void anOverrideIsAppliedOnceForAllReplicasWithEqualSettings() {
+        var byNode = ReplicaSettings.ofOverridden(Scenario.fromYaml("""
+                protocol: raft
+                nodes: 9
+                overrides:
+                  - {nodes: [0..5], options: {heartbeatInterval: 50ms}}
+                  - {nodes: [3..8], options: {retryTimeout: 2s}}
+                """));
+
+        assertThat(byNode.values())
+                .map(settings -> (RaftOptions) settings.deploymentAt(0).options())
+                .map(options -> options.heartbeatInterval().toMillis() + " "
+                        + options.retryTimeout().toSeconds())
+                .containsExactly("50 1", "50 1", "50 1", "50 2", "50 2", "50 2", "150 2", "150 2", "150 2");
+        for (int node = 0; node < 9; node++) {
+            assertThat(byNode.get(node)).isSameAs(byNode.get(node / 3 * 3));
+        }
+    }
+
+    @Test
     void laterOverridesApplyOverEarlierOnesInEveryPeriod() {
         Scenario scenario = Scenario.fromYaml(RAFT).toBuilder()
                 .overrides(List.of(

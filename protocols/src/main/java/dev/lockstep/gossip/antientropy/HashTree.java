@@ -46,6 +46,19 @@ final class HashTree {
         Arrays.fill(leaves, NO_LEAVES);
     }
 
+    /** Takes the hashes of a tree of the same depth. */
+    void copyFrom(HashTree other) {
+        Arrays.setAll(levels, level -> other.levels[level].clone());
+        System.arraycopy(other.usedLeaves, 0, usedLeaves, 0, usedLeaves.length);
+        Arrays.setAll(leaves, parent -> copy(other.leaves[parent]));
+        usedLeafCount = other.usedLeafCount;
+        denseLeaves = copy(other.denseLeaves);
+    }
+
+    private static long[] copy(long[] hashes) {
+        return hashes.length == 0 ? NO_LEAVES : hashes.clone();
+    }
+
     int depth() {
         return depth;
     }

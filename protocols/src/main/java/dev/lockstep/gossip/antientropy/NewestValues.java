@@ -42,7 +42,7 @@ final class NewestValues implements Agreement {
     public boolean observe(int node, ProtocolEvent event) {
         if (event instanceof AntiEntropyEvent.Stored stored) {
             // seeded values are stored without events
-            boolean isWritten = !stored.isCertificate() && stored.version().compareTo(AntiEntropyNode.SEEDED_NEWER) > 0;
+            boolean isWritten = !stored.isCertificate() && stored.version().compareTo(SeededMap.NEWER) > 0;
             values.put(node, stored.key(), isWritten ? stored.version() : null);
             keys.add(stored.key());
             unsettled.add(stored.key());
