@@ -28,6 +28,12 @@ public interface QuorumRule {
         return connected.stream().filter(member -> counts(member, leader)).count() >= quorum;
     }
 
+    /** Returns a number of connected replicas below which {@link #isQuorum} is currently false for every leader. */
+    @Internal
+    default int fewestReplicas() {
+        return 0;
+    }
+
     /** Returns an explanation, for reports, of why enough connected replicas may still not form a quorum. */
     String obstacle();
 

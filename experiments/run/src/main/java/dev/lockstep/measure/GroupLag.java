@@ -70,6 +70,9 @@ final class GroupLag implements Measure {
     private long markedHead;
     private long headAtHeal;
 
+    /** The replica at which the last search for one behind the heal stopped. Resuming there makes all searches of a heal linear. */
+    private int straggler;
+
     /** Creates the tracker of the {@code size} replicas whose ids in the run start at {@code firstNode}. */
     GroupLag(int size, int firstNode, ReplicaLag.Sampling sampling, boolean isDeferrable) {
         this.size = size;
@@ -115,18 +118,24 @@ final class GroupLag implements Measure {
     }
 
     private void stopIfConverged(long timeNanos) {
-        if (healTimer.isRunning()) {
-            long lowest = replicas.length == 0
-                    ? 0
-                    : IntStream.range(0, size)
-                            .filter(node -> isTracked(node) && !down.get(node))
-                            .mapToLong(node -> replicas[node].position)
-                            .min()
-                            .orElse(0);
-            if (lowest >= headAtHeal) {
-                healTimer.stop(timeNanos);
-            }
+        if (healTimer.isRunning() && (headAtHeal == 0 || hasConverged())) {
+            healTimer.stop(timeNanos);
         }
+    }
+
+    /** Returns whether a tracked replica is up, and all such replicas have reached the head of the last heal. */
+    private boolean hasConverged() {
+        boolean isAnyUp = false;
+        for (int visited = 0; visited < replicas.length; visited++) {
+            if (isTracked(straggler) && !down.get(straggler)) {
+                if (replicas[straggler].position < headAtHeal) {
+                    return false;
+                }
+                isAnyUp = true;
+            }
+            straggler = straggler + 1 == size ? 0 : straggler + 1;
+        }
+        return isAnyUp;
     }
 
     private void onProgress(long timeNanos, int node, ReplicaProgress progress) {

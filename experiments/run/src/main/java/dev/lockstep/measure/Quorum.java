@@ -45,6 +45,11 @@ public record Quorum(int replicas, int size, @Nullable QuorumRule rule) {
                 && (rule == null ? connected.cardinality() >= size : rule.isQuorum(connected, leader, size));
     }
 
+    /** Returns a number of connected replicas below which none can currently make progress. */
+    int fewestReplicas() {
+        return rule == null ? size : rule.fewestReplicas();
+    }
+
     /** Returns whether fully connected replicas include a quorum. */
     public boolean existsIn(BitSet connected) {
         return connected.stream().anyMatch(leader -> isLedBy(leader, connected));

@@ -37,6 +37,12 @@ public final class QuorumConnectivity {
     private final Multiset<Integer> downCounts = LinkedHashMultiset.create();
     private final BitSet down = new BitSet();
 
+    /**
+     * An upper bound of {@link #maxConnected} under the active faults. Without it, each event of a cluster that works on without a
+     * quorum, as it can if only one type of message is dropped, would search all replicas for one.
+     */
+    private int connectedAtMost = Integer.MAX_VALUE;
+
     /** Creates a tracker in which all replicas are up and connected. */
     public QuorumConnectivity(Cluster cluster) {
         this(cluster, IntUnaryOperator.identity());
@@ -68,6 +74,7 @@ public final class QuorumConnectivity {
         Loss loss = loss(fault);
         if (loss != null && active.remove(loss, 1) == 1) {
             loss.end(this);
+            connectedAtMost = Integer.MAX_VALUE;
         }
     }
 
@@ -93,9 +100,15 @@ public final class QuorumConnectivity {
 
     /** Returns whether some client can exchange messages with a replica that receives from a quorum. */
     boolean servesAClient(Quorum quorum) {
+        if (connectedAtMost < quorum.fewestReplicas()) {
+            return false;
+        }
+        int mostConnected = 0;
         for (int node = down.nextClearBit(0); node < replicas; node = down.nextClearBit(node + 1)) {
             BitSet senders = sendersTo(node);
-            if (!quorum.isLedBy(node, senders.get(0, replicas))) {
+            BitSet connected = senders.get(0, replicas);
+            mostConnected = Math.max(mostConnected, connected.cardinality());
+            if (!quorum.isLedBy(node, connected)) {
                 continue;
             }
             for (int client = senders.nextSetBit(replicas); client >= 0; client = senders.nextSetBit(client + 1)) {
@@ -104,6 +117,7 @@ public final class QuorumConnectivity {
                 }
             }
         }
+        connectedAtMost = mostConnected;
         return false;
     }
 

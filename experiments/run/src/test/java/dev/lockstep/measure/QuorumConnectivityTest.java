@@ -5,7 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
+import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.QuorumRule;
+import java.util.BitSet;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -39,5 +43,58 @@ class QuorumConnectivityTest {
             reach.end(fault);
         }
         assertThat(reach.maxConnected()).isEqualTo(5);
+    }
+
+    @Test
+    void aHopelessSearchForAQuorumIsRepeatedOnlyOnceAFaultEndsOrTheQuorumShrinks() {
+        QuorumConnectivity reach = new QuorumConnectivity(new Cluster(4, 2));
+        Fault halves = LockstepMapper.yaml()
+                .read("[{partition: {at: 1s, groups: [[0, 1], [2, 3]]}}]", FaultPlan.class)
+                .faults()
+                .get(0);
+        CountingRule rule = new CountingRule();
+        Quorum quorum = new Quorum(4, 3, rule);
+        reach.begin(halves);
+
+        for (int event = 0; event < 10; event++) {
+            assertThat(reach.servesAClient(quorum)).isFalse();
+        }
+        assertThat(rule.questions).isEqualTo(4);
+
+        rule.size = 2;
+        assertThat(reach.servesAClient(quorum)).isTrue();
+        rule.size = 3;
+        assertThat(reach.servesAClient(quorum)).isFalse();
+        reach.end(halves);
+        assertThat(reach.servesAClient(quorum)).isTrue();
+    }
+
+    private static final class CountingRule implements QuorumRule {
+        int size = 3;
+        int questions;
+
+        @Override
+        public void follow(int node, ProtocolEvent event) {}
+
+        @Override
+        public boolean counts(int member, int leader) {
+            return true;
+        }
+
+        @Override
+        public boolean isQuorum(BitSet connected, int leader, int quorum) {
+            questions++;
+            return connected.cardinality() >= size;
+        }
+
+        @Override
+        public int fewestReplicas() {
+            return size;
+        }
+
+        @Override
+        public String obstacle() {
+            return "too few";
+        }
     }
 }

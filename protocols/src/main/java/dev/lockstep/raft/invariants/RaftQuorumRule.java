@@ -80,6 +80,11 @@ public final class RaftQuorumRule implements QuorumRule {
     }
 
     @Override
+    public int fewestReplicas() {
+        return Math.min(servers, RequiredQuorums.replicationSize(tracker.fewestVoters()));
+    }
+
+    @Override
     public String obstacle() {
         return (hasWitnesses ? logs.obstacle() + "; " : "") + "a quorum is a majority of the current voters";
     }

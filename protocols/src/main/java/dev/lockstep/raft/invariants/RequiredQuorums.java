@@ -47,10 +47,8 @@ final class RequiredQuorums {
     }
 
     private static int count(BitSet voters, BitSet servers) {
-        int count = 0;
-        for (int voter = voters.nextSetBit(0); voter >= 0; voter = voters.nextSetBit(voter + 1)) {
-            count += servers.get(voter) ? 1 : 0;
-        }
-        return count;
+        BitSet absent = (BitSet) voters.clone();
+        absent.andNot(servers);
+        return voters.cardinality() - absent.cardinality();
     }
 }

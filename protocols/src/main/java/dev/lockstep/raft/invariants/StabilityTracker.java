@@ -29,6 +29,8 @@ final class StabilityTracker {
 
     private final long boundNanos;
     private final Configuration[] used;
+
+    private int fewestVoters;
     private long undisturbedSinceNanos;
     /** The number of administrative actions in progress. */
     private int actions;
@@ -41,6 +43,7 @@ final class StabilityTracker {
         undisturbedSinceNanos = synchrony.since().toNanos();
         used = new Configuration[servers];
         Arrays.fill(used, initial);
+        fewestVoters = initial.voters().cardinality();
     }
 
     /** Returns how long a cluster may take to notice a failure and elect a leader. */
@@ -73,14 +76,16 @@ final class StabilityTracker {
         if (event instanceof NodeLifecycle.Crashed) {
             leader = node == leader ? NOBODY : leader;
         } else if (event instanceof RaftEvent.ConfigurationUsed changed) {
-            used[node] = changed.configuration();
+            use(node, changed.configuration());
         } else if (event instanceof RaftEvent.ConfigurationCommitted committed) {
-            used[node] = committed.configuration();
+            use(node, committed.configuration());
         } else if (event instanceof RaftEvent.Recovered recovered) {
-            used[node] = recovered.configuration();
+            use(node, recovered.configuration());
             for (int i = 0; i < recovered.entries().size(); i++) {
                 Configuration later = recovered.entries().get(i).configuration();
-                used[node] = later == null ? used[node] : later;
+                if (later != null) {
+                    use(node, later);
+                }
             }
         } else if (event instanceof RaftEvent.RoleChanged changed) {
             if (changed.to() == RoleName.LEADER && changed.term() >= leaderTerm) {
@@ -90,6 +95,16 @@ final class StabilityTracker {
                 leader = NOBODY;
             }
         }
+    }
+
+    private void use(int server, Configuration configuration) {
+        used[server] = configuration;
+        fewestVoters = Math.min(fewestVoters, configuration.voters().cardinality());
+    }
+
+    /** Returns the number of voters in the smallest configuration that any server has used. */
+    int fewestVoters() {
+        return fewestVoters;
     }
 
     /** Returns whether the cluster has been undisturbed for so long that it must have converged. */

@@ -37,7 +37,7 @@ class SeededMapTest {
     }
 
     private static long[] hashes(ReplicaMap map, int level) {
-        return IntStream.range(0, 1 << 4 * level)
+        return IntStream.range(0, 1 << (4 * level))
                 .mapToLong(index -> map.tree().hash(level, index))
                 .toArray();
     }
