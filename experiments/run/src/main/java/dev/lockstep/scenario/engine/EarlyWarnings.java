@@ -1,8 +1,9 @@
-package dev.lockstep.scenario;
+package dev.lockstep.scenario.engine;
 
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.SizedProtocol;
-import dev.lockstep.scenario.engine.ClusterMemory;
+import dev.lockstep.scenario.Protocols;
+import dev.lockstep.scenario.Scenario;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
