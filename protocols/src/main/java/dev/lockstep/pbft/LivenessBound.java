@@ -1,6 +1,7 @@
 package dev.lockstep.pbft;
 
 import dev.lockstep.protocol.Synchrony;
+import dev.lockstep.protocol.TimeBounds;
 import java.time.Duration;
 
 /**
@@ -61,11 +62,11 @@ final class LivenessBound {
         Duration tooShort = agreement.multipliedBy(2);
         Duration longest = afterFaults.compareTo(tooShort) > 0 ? afterFaults : tooShort;
         int views = quorums.faulty() + 1;
-        return options.clients()
+        return TimeBounds.saturated(options.clients()
                 .retryTimeout()
                 .multipliedBy(2)
-                .plus(longest.multipliedBy(1L << views))
-                .plus(status.multipliedBy(ROUNDS).plus(hop.multipliedBy(hops)).multipliedBy(views));
+                .plus(TimeBounds.doubled(longest, views))
+                .plus(status.multipliedBy(ROUNDS).plus(hop.multipliedBy(hops)).multipliedBy(views)));
     }
 
     /**

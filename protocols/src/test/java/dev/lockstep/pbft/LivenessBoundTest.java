@@ -3,6 +3,7 @@ package dev.lockstep.pbft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.protocol.Synchrony;
+import dev.lockstep.protocol.TimeBounds;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -31,6 +32,17 @@ class LivenessBoundTest {
         PbftOptions hasty = OPTIONS.withTimeouts(Duration.ofMillis(1), Duration.ofMillis(100));
         // W = 4 S + 26 d
         assertThat(bound(hasty, 4, 0, 40)).isEqualTo(Duration.ofMillis(2 * 250 + 1440 * 4 + 2 * (400 + 520)));
+    }
+
+    @Test
+    void itGrowsWithTheClusterUntilItIsUnlimited() {
+        Duration previous = Duration.ZERO;
+        for (int replicas = 4; replicas <= 1_000; replicas++) {
+            Duration bound = bound(OPTIONS, replicas, 5000, 40);
+            assertThat(bound).as("%d replicas", replicas).isBetween(previous, TimeBounds.UNLIMITED);
+            previous = bound;
+        }
+        assertThat(previous).isEqualTo(TimeBounds.UNLIMITED);
     }
 
     private static Duration bound(PbftOptions options, int replicas, long sinceMillis, long hopMillis) {
