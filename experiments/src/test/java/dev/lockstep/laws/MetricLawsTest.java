@@ -26,6 +26,7 @@ class MetricLawsTest {
                         .as("the metrics of %s in metric-laws.txt", protocol.name())
                         .containsExactlyInAnyOrderElementsOf(MetricRegistry.of(protocol)
                                 .with(List.of(CommonMetrics.NODE_FAILURES))
+                                .with(CommonMetrics.OF_CHURN)
                                 .with(CommonMetrics.OF_HEAP)
                                 .with(CommonMetrics.OF_SCALING)
                                 .with(CommonMetrics.OF_HISTORY)

@@ -35,9 +35,10 @@ public final class SpreadMetrics {
     /** A protocol that lists this is a store, so the latency and availability of its clients also matter. */
     public static final Metric LOST_WRITES = Metric.count(
                     "lostWrites",
-                    "Written values that no live replica had when their key was next written, or at the end.")
+                    "Written values that no replica had, in memory or on disk, when their key was next written, or at the end.")
             .lowerIsBetter()
-            .asReach();
+            .asReach()
+            .revised(1);
 
     private SpreadMetrics() {}
 }

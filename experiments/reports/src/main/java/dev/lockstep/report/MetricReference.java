@@ -34,6 +34,7 @@ public final class MetricReference {
     public MetricReference(List<Protocol<?>> protocols) {
         List<Metric> common = MetricRegistry.common()
                 .with(List.of(CommonMetrics.NODE_FAILURES))
+                .with(CommonMetrics.OF_CHURN)
                 .all();
         scopes.add(new Scope("common", "Every protocol", common, List.of()));
         for (Protocol<?> protocol : protocols) {

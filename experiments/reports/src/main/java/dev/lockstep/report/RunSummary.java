@@ -1,5 +1,7 @@
 package dev.lockstep.report;
 
+import dev.lockstep.data.NumberFormats;
+import dev.lockstep.measure.ChurnMeasure;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.MetricValues;
 import dev.lockstep.node.Internal;
@@ -10,7 +12,7 @@ import dev.lockstep.page.Preformatted;
 import dev.lockstep.runlog.RunLog;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
-import dev.lockstep.scenario.FaultWindow;
+import dev.lockstep.scenario.Churn;
 import dev.lockstep.scenario.MetricSelection;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
@@ -21,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -127,16 +130,36 @@ public record RunSummary(@Nullable Scenario scenario, RunResult result, RunDetai
                 summary.textOnly(table.toTable());
             }
         }
+        Churn churn = scenario == null ? null : scenario.churn();
+        if (churn != null) {
+            summary.textOnly(new Facts(List.of(new Fact("churn", churnText(churn)))));
+        }
         if (scenario != null && hasOnlyChurn(scenario)) {
-            int crashes = FaultWindow.effective(result.faults()).size();
-            summary.textOnly(new Facts(List.of(
-                    new Fact("churn", ReportNumbers.integer(crashes) + (crashes == 1 ? " crash" : " crashes")))));
             return;
         }
         summary.excerpt(
                 Math.min(Timeline.MAX_FAULTS, FaultRows.of(result.faults()).size()),
                 rows -> (showsClients ? timeline : new Timeline(ThroughputBars.of(result), List.of(), List.of()))
                         .faults(result.faults(), rows));
+    }
+
+    private String churnText(Churn churn) {
+        Number crashes = result.measures().get(ChurnMeasure.CRASHES);
+        Number down = result.measures().get(ChurnMeasure.DOWN_SHARE);
+        if (crashes == null) {
+            return "not measured";
+        }
+        String text = ReportNumbers.integer(crashes.longValue()) + (crashes.longValue() == 1 ? " crash" : " crashes");
+        if (down == null) {
+            return text;
+        }
+        OptionalDouble longRun = churn.longRunDownShare();
+        return text + "; on average " + percent(down.doubleValue()) + " of its nodes were down"
+                + (longRun.isPresent() ? " (" + percent(longRun.getAsDouble()) + " in the long run)" : "");
+    }
+
+    private static String percent(double share) {
+        return NumberFormats.significant(100 * share, 2) + " %";
     }
 
     private static boolean hasOnlyChurn(Scenario scenario) {

@@ -71,6 +71,7 @@ public final class MetricRegistry {
                         .toList())
                 .with(scenario.clients() == 0 ? List.of() : ofPhases(deployment))
                 .with(names.contains(NodeFailureMeasure.NAME) ? List.of(CommonMetrics.NODE_FAILURES) : List.of())
+                .with(scenario.churn() == null ? List.of() : CommonMetrics.OF_CHURN)
                 .withReported(names)
                 .withAdded(scenario);
     }

@@ -9,7 +9,6 @@ import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.protocol.Cluster;
-import dev.lockstep.random.Distribution;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -57,10 +56,14 @@ public record Pauses(DurationDistribution every, DurationDistribution lasts) {
     public void requireWithinLimit(int replicas, Duration duration) {
         double count = recurrence().estimatedCount(replicas, duration.toNanos());
         if (count > Recurrence.MAX_FAULTS) {
-            throw new IllegalArgumentException("pauses.every generates about " + Math.round(count) + " pauses of "
-                    + replicas + " replicas in duration=" + DurationText.format(duration)
-                    + ", but must generate at most " + Recurrence.MAX_FAULTS);
+            throw tooMany("about " + Math.round(count), replicas, duration);
         }
+    }
+
+    private static IllegalArgumentException tooMany(String count, int replicas, Duration duration) {
+        return new IllegalArgumentException("pauses.every generates " + count + " pauses of " + replicas
+                + " replicas in duration=" + DurationText.format(duration) + ", but must generate at most "
+                + Recurrence.MAX_FAULTS);
     }
 
     /** Generates the pauses of a run, sorted by time. Replicas that share a machine pause together. */
@@ -69,27 +72,25 @@ public record Pauses(DurationDistribution every, DurationDistribution lasts) {
         boolean areShared = MachineTargets.areShared(cluster);
         Recurrence recurrence = recurrence();
         IntToDoubleFunction firstGaps = RuntimeFeature.WEIGHTED_FIRST_GAP.isIn(scenario.effectiveRevision())
-                ? recurrence.residualGaps(seed)
+                ? recurrence.residualGaps(seed, scenario.effectiveRevision())
                 : recurrence.unweightedResidualGaps(seed);
+        boolean isLimited = RuntimeFeature.EXACT_FIRST_GAP.isIn(scenario.effectiveRevision());
         List<Fault> faults = new ArrayList<>();
         for (int id = 0; id < Math.min(cluster.machines(), cluster.replicas()); id++) {
             NodeTarget target = areShared ? MachineTargets.machine(id) : NodeTarget.node(id);
             recurrence.generate(
-                    seed,
-                    id,
-                    firstGaps.applyAsDouble(id),
-                    scenario.duration().toNanos(),
-                    (atNanos, nanos) -> faults.add(
-                            new NodeFault.Pause(target, Duration.ofNanos(atNanos), Duration.ofNanos(nanos))));
+                    seed, id, firstGaps.applyAsDouble(id), scenario.duration().toNanos(), (atNanos, nanos) -> {
+                        if (isLimited && faults.size() == Recurrence.MAX_FAULTS) {
+                            throw tooMany("too many", cluster.replicas(), scenario.duration());
+                        }
+                        faults.add(new NodeFault.Pause(target, Duration.ofNanos(atNanos), Duration.ofNanos(nanos)));
+                    });
         }
         faults.sort(Comparator.comparing(Fault::at));
         return faults;
     }
 
     private Recurrence recurrence() {
-        Distribution gaps = every.nanos();
-        Distribution lengths = lasts.nanos();
-        return new Recurrence(
-                "pauses", bits -> Math.max(1, gaps.sample(bits)), bits -> Math.max(1, lengths.sample(bits)));
+        return new Recurrence("pauses", RenewalTimes.of(every.nanos()), RenewalTimes.of(lasts.nanos()));
     }
 }

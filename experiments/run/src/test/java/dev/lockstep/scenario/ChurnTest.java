@@ -9,8 +9,11 @@ import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.gossip.swim.MembershipChange.Join;
 import dev.lockstep.host.DiskFate;
+import dev.lockstep.random.Mix;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,6 +30,99 @@ class ChurnTest {
                             .size())
                     .isCloseTo(1000, withinPercentage(18));
         }
+    }
+
+    /** Each mean is 10 s. A first gap is below t with the probability E[min(X, t)] / 10 s. The tolerance is over four deviations. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{pareto: {scale: 909ms, shape: 1.1}}",
+                "{logNormal: {median: 651ms, p90: 13020ms}}",
+                "{weibull: {scale: 83333us, shape: 0.2}}",
+                "{gamma: {scale: 20s, shape: 0.5}}",
+                "{uniform: {min: 5s, max: 15s}}",
+                "{normal: {mean: 0s, standardDeviation: 25066ms}}",
+                "{empirical: {samples: [1s, 1s, 28s]}}",
+                "{quantiles: [{probability: 0.99999, value: 5s}, {probability: 1, value: 1000000s}]}",
+                "{mixture: [{weight: 99999, of: 5s}, {weight: 1, of: 500000s}]}",
+                "{mixture: [{weight: 1, of: {pareto: {scale: 909ms, shape: 1.1}}},"
+                        + " {weight: 1, of: {normal: {mean: 0s, standardDeviation: 25066ms}}}]}"
+            })
+    void everyDistributionBeginsAtTheRateOfItsMean(String every) {
+        Churn churn = Objects.requireNonNull(
+                swim("churn: {lasts: 10s, every: " + every + "}").churn());
+        RenewalTimes gaps = RenewalTimes.of(churn.every().nanos());
+        long early = LongStream.range(0, 20_000)
+                .filter(node -> gaps.residual(Mix.mix(1, node)) < 2e9)
+                .count();
+        double expected = LongStream.range(0, 20_000)
+                .mapToDouble(i -> Math.min(2e9, gaps.sample(Mix.mix(2, i))) / 10e9)
+                .sum();
+
+        assertThat((double) early).isCloseTo(expected, withinPercentage(15));
+        assertThat(gaps.mean()).isCloseTo(10e9, withinPercentage(0.5));
+    }
+
+    /** Half of the sessions are shorter than 4 s. */
+    @ParameterizedTest
+    @ValueSource(strings = {"churn", "pauses"})
+    void anInfiniteMeanBeginsANewSession(String field) {
+        assertThat(faults("nodes: 2000, " + field + ": {every: {pareto: {scale: 1s, shape: 0.5}}, lasts: 10s}"))
+                .filteredOn(fault -> fault.at().toMillis() < 4000)
+                .hasSizeBetween(910, 1090);
+    }
+
+    /** The fingerprints are those of release 149ff8f94. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "66ac7ec3d98f06b1 | churn: {every: {pareto: {scale: 200ms, shape: 1.1}}, lasts: 100ms}",
+                "af0bb367ae7ebbaf | churn: {nodes: 50%, every: {exponential: {mean: 2s}}, lasts: 1s, from: 1s}",
+                "1d9bc48887366a02 | pauses: {every: {pareto: {scale: 200ms, shape: 0.5}}, lasts: 100ms}",
+                "ac75adb087b89337 | pauses: {every: {logNormal: {median: 1s, p90: 3s}}, lasts: 100ms}"
+            })
+    void revisionEightRepeatsItsRuns(String fingerprint, String field) {
+        Scenario scenario = Scenario.fromYaml(
+                "{runtimeRevision: 8, protocol: swim, nodes: 8, clients: 1, duration: 5s, " + field + "}");
+
+        assertThat(Runner.run(scenario, 1).fingerprint()).isEqualTo(fingerprint);
+    }
+
+    @Test
+    void theNodesMayBeAList() {
+        Scenario scenario = swim("nodes: 10, churn: {nodes: [1, 4..6, 5], every: 2s, lasts: 1s}");
+        List<Fault> crashes = RunPlan.of(scenario, 1).faults().faults();
+        Churn inJava = Churn.of(
+                "[1, 4..6]",
+                DurationDistribution.constant(Duration.ofSeconds(2)),
+                DurationDistribution.constant(Duration.ofSeconds(1)));
+
+        assertThat(crashes.stream().map(crash -> crash.targets().get(0).id()).distinct())
+                .containsExactlyInAnyOrder(1, 4, 5, 6);
+        assertThat(Scenario.fromYaml(scenario.toYaml())).isEqualTo(scenario);
+        assertThat(RunPlan.of(scenario.toBuilder().churn(inJava).build(), 1)
+                        .faults()
+                        .faults())
+                .isEqualTo(crashes);
+        assertThat(scenario.toBuilder()
+                        .set("churn.nodes", "[1, 4..6, 5]")
+                        .build()
+                        .churn())
+                .isEqualTo(scenario.churn());
+    }
+
+    @Test
+    void aRunMeasuresItsChurnAndNotesIfItIsMild() {
+        RunResult steady =
+                Runner.run(swim("nodes: 8, churn: {nodes: 50%, every: 1s, lasts: 1s, from: 1s, until: 9s}"), 1);
+        RunResult mild = Runner.run(swim("nodes: 8, churn: {every: 20m, lasts: 40m}"), 1);
+
+        assertThat(steady.measures()).containsEntry("churnCrashes", 16L).containsEntry("churnDownShare", 0.5);
+        assertThat(steady.caveats()).noneMatch(note -> note.kind() == RunNote.Kind.MILD_CHURN);
+        assertThat(mild.caveats())
+                .anyMatch(note ->
+                        note.kind() == RunNote.Kind.MILD_CHURN && note.subject().equals("67"));
     }
 
     @Test
@@ -80,6 +176,8 @@ class ChurnTest {
             value = {
                 "every: 0s | must generate at most 100000",
                 "every: 1s, nodes: leader | churn.nodes=leader must not be a role",
+                "every: 1s, nodes: [1, leader] | must not be a role",
+                "every: 1s, nodes: [1, 9999] | churn.nodes=9999",
                 "every: 1s, nodes: 130% | churn.nodes=130% must be a share",
                 "every: 1s, nodes: 5..500 | churn.nodes=5..500 must be a range within",
                 "every: 1s, from: 10s | churn.from=10s must be before the end",

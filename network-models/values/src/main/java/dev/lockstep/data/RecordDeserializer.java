@@ -172,6 +172,9 @@ final class RecordDeserializer extends StdDeserializer<Object> {
             if (component.isAnnotationPresent(Share.class) && node.isTextual()) {
                 return share(node.textValue(), context);
             }
+            if (component.isAnnotationPresent(ListAsText.class) && node.isArray()) {
+                return context.readTreeAsValue(TextNode.valueOf(node.toString()), component.getType());
+            }
             if (component.isAnnotationPresent(FileText.class) && node.isTextual()) {
                 return fileText(name, node.textValue(), context);
             }

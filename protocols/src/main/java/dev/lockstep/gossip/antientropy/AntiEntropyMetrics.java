@@ -15,6 +15,11 @@ final class AntiEntropyMetrics {
             SpreadMetrics.TRAFFIC.asHeadline(),
             SpreadMetrics.LOST_WRITES,
             Metric.count(
+                            "offlineWrites",
+                            "Written values that will be lost unless a replica that is down at the end returns with its disk.")
+                    .lowerIsBetter()
+                    .asReach(),
+            Metric.count(
                             "resurrectedKeys",
                             "Deleted keys whose older value returned to a replica that had stored the deletion.")
                     .lowerIsBetter()

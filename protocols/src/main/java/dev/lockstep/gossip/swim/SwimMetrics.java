@@ -9,54 +9,58 @@ final class SwimMetrics {
 
     static final List<Metric> ALL = List.of(
             Metric.count("crashes", "Crashes of members.").neutral(),
-            Metric.count("crashesDetected", "Crashes after which some member declared the crashed one dead.")
-                    .higherIsBetter(),
+            Metric.count(
+                            "crashesDetected",
+                            "Crashes after which a member that stayed up declared the crashed one dead.")
+                    .higherIsBetter()
+                    .revised(1),
             Metric.count("crashesUndetected", "Crashes that no member detected.")
                     .lowerIsBetter()
                     .asReach()
-                    .revised(2),
+                    .revised(3),
             Metric.count("crashesPartlyDetected", "Crashes that some live members detected, but not all.")
                     .lowerIsBetter()
                     .asReach()
-                    .revised(2),
+                    .revised(3),
             Metric.count(
                             "crashesInFlight",
                             "Crashes that were too recent at the end for all members to have detected them.")
                     .lowerIsBetter()
-                    .asReach(),
+                    .asReach()
+                    .revised(1),
             Metric.seconds(
                             "firstProbeFailedMeanSeconds",
                             "Mean time from a crash to the first failed probe of that member.")
                     .lowerIsBetter()
                     .absentWhen("no member crashed")
-                    .revised(1),
+                    .revised(2),
             Metric.seconds(
                             "firstDetectionMeanSeconds",
                             "Mean time from a crash until the first member considers it dead.")
                     .lowerIsBetter()
                     .asHeadline()
                     .absentWhen("no member crashed")
-                    .revised(1),
+                    .revised(2),
             Metric.seconds(
                             "firstDetectionMaxSeconds",
                             "Longest time from a crash until the first member considers it dead.")
                     .lowerIsBetter()
                     .absentWhen("no member crashed")
-                    .revised(2)
+                    .revised(3)
                     .acrossGroups(Metric.Aggregation.MAX),
             Metric.seconds(
                             "lastDetectionMeanSeconds",
-                            "Mean time from a crash until all live members consider it dead.")
+                            "Mean time from a crash until all members that stayed up consider it dead.")
                     .lowerIsBetter()
                     .asHeadline()
                     .absentWhen("no member crashed")
-                    .revised(2),
+                    .revised(3),
             Metric.seconds(
                             "lastDetectionMaxSeconds",
-                            "Longest time from a crash until all live members consider it dead.")
+                            "Longest time from a crash until all members that stayed up consider it dead.")
                     .lowerIsBetter()
                     .absentWhen("no member crashed")
-                    .revised(2)
+                    .revised(3)
                     .acrossGroups(Metric.Aggregation.MAX),
             Metric.count(
                             "falsePositives",

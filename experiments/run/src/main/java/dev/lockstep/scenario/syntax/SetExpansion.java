@@ -1,8 +1,10 @@
 package dev.lockstep.scenario.syntax;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.lockstep.byzantine.Behaviours;
 import dev.lockstep.data.HeapLimit;
+import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.RecordCopy;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
@@ -83,8 +85,7 @@ public final class SetExpansion {
                     && set.share(FaultSyntax.NODES).signum() == 0) {
                 return List.of();
             }
-            List<NodeTarget> written =
-                    targets.readDistinct(FaultSyntax.NODES, TextNode.valueOf(nodes.toString()), false);
+            List<NodeTarget> written = targets.readDistinct(FaultSyntax.NODES, itemsOf(nodes), false);
             long key = new KeyedDraw(seed, "faults.sets", field, 0).bits("order");
             List<NodeTarget> selected = flat(new SetSelection(targets, scenario.cluster(), key, false)
                     .select(List.of(written))
@@ -93,10 +94,20 @@ public final class SetExpansion {
                 throw new IllegalArgumentException(
                         "nodes=" + nodes + " must not be a role; use a share, count, range, region or kind of node");
             }
-            return selected;
+            if (selected.stream().map(NodeTarget::isRole).distinct().count() > 1) {
+                throw new IllegalArgumentException(
+                        "nodes=" + nodes + " must select either machines or nodes, not both");
+            }
+            return selected.stream().distinct().toList();
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(field + "." + e.getMessage(), e);
         }
+    }
+
+    /** Reads a target that may be the text of a list. */
+    private static JsonNode itemsOf(NodeTarget nodes) {
+        String text = nodes.toString();
+        return text.startsWith("[") ? LockstepMapper.yaml().readTree(text) : TextNode.valueOf(text);
     }
 
     /** Like {@link FaultPlan#validate}, for a plan that may have sets. */
