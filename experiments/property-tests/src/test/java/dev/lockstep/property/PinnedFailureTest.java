@@ -204,6 +204,16 @@ class PinnedFailureTest {
         assertThat(replay(capsule).otherSeeds().text()).startsWith("tried no other seeds");
     }
 
+    @ParameterizedTest
+    @CsvSource({"'faults: [crash: {node: 1, at: 1s}]', true", "'faults: []', false"})
+    void aCheckWithNothingToExamineMustPassInALongerRun(String faults, boolean passes) {
+        Scenario scenario = Scenario.fromYaml("{protocol: swim, nodes: 4, duration: 2s, " + faults + "}");
+
+        LastingReplay replay = replay(pinned(scenario, new Violation("suspicion-timeout", "early", 5, 5, 0)));
+
+        assertThat(replay.whyUndecided() == null).as(replay.whyUndecided()).isEqualTo(passes);
+    }
+
     @Test
     void theSeedsEndWithTheBudgetOfEvents() {
         Scenario scenario = Scenario.fromYaml("{protocol: echo, duration: 2s, workload: {openLoop: {rate: 3000}}}");

@@ -3,6 +3,9 @@ package dev.lockstep.scenario.checks;
 import dev.lockstep.check.FailedCode;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.measure.LinearizableClients;
+import dev.lockstep.measure.Recovery;
+import dev.lockstep.measure.Watchdog;
+import dev.lockstep.measure.waits.CoreLiveness;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Synchrony;
 import dev.lockstep.scenario.CheckResult;
@@ -17,6 +20,7 @@ import dev.lockstep.scenario.Violation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -116,6 +120,20 @@ public final class ViolatedCheck {
                 ? Optional.of(name + " is no longer checked")
                 : result.filter(check -> check.status() != CheckStatus.PASSED)
                         .map(check -> name + " is " + check.status().text() + " (" + check.reason() + ")");
+    }
+
+    /** Returns whether the check lacks a verdict only because the new run gave it nothing to examine. */
+    public boolean examinedNothing() {
+        return names.stream()
+                .filter(name -> whyUndecided(name).isPresent())
+                .allMatch(name -> result(name)
+                        .filter(check -> Objects.equals(check.examined(), 0L))
+                        .isPresent());
+    }
+
+    /** Returns whether the violation is a wait for an operation. */
+    public boolean isWait() {
+        return List.of(Watchdog.NAME, Recovery.NAME, CoreLiveness.NAME).contains(violation.invariant());
     }
 
     /**
