@@ -9,6 +9,7 @@ import dev.lockstep.gossip.OverlayGraph;
 import dev.lockstep.gossip.OverlayGraph.Shape;
 import dev.lockstep.gossip.broadcast.BroadcastEvent;
 import dev.lockstep.host.Observer;
+import dev.lockstep.report.SetUpText;
 import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.ProgressListener;
@@ -16,6 +17,7 @@ import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.sweep.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,7 +72,8 @@ class OverlayGraphTest {
                 "0 1 {}\n1 2 {'weight': 3, 'color': '#fff'}\n2 3 {}\n",
                 "# Nodes: 4 Edges: 3\n# FromNodeId\tToNodeId\n0\t1\n1\t0\n1\t2\n2\t3\n",
                 "\ufeffsource,target,weight\r\n3,2,0.5\r\n\r\n\"1\", \"2\",1\r\n0,1,7",
-                "\ufeff0 1 0.5\n1 1\n% comment\n  1   2 # comment\n2;3\n0 1\n"
+                "\ufeff0 1 0.5\n1 1\n% comment\n  1   2 # comment\n2;3\n0 1\n",
+                "Id,Source,Target\n7,ann,bob\n8,cy,bob\n9,cy,dee\n"
             })
     void everySpellingOfAnEdgeListGivesTheSameRunEvenWithoutTheFile(String text) throws IOException {
         String stored = withFile(text).toYaml();
@@ -80,11 +83,31 @@ class OverlayGraphTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"1 4", "-1 2", "1", "a b", "1,,2", "1.5 2", "1 99999999999"})
+    @ValueSource(strings = {"-1 2", "0", "a b", "1,,2", "1.5 2"})
     void aBadEdgeIsRejectedWithItsLine(String line) {
         assertThatThrownBy(() -> withFile("# edges\n0 1\n" + line))
-                .hasMessageContaining("options.peers.graph.edgeList, line 3: '" + line + "'")
-                .hasMessageContaining("between 0 and 3");
+                .hasMessageContaining("options.peers.graph.edgeList, line 3: '" + line + "'");
+    }
+
+    @Test
+    void theSetUpStatesWhatWasReadForEachGroup() {
+        Scenario scenario = Scenario.fromYaml(
+                rumor("{edgeList: \"a b\\nb a\\nb c\\nc c\"}").replace("nodes: 4", "nodes: 8, groups: 2"));
+        assertThat(SetUpText.of("unnamed", List.of(scenario), Seeds.range(1, 1)))
+                .contains("a graph of 3 nodes and 2 edges");
+        assertThat(scenario.notes()).anyMatch(note -> note.endsWith("its file has only 3 ids"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0 1 3\\n1 2 0\\n2 3 1\\n3 2 0", "target,source\\n0 1,2\\n1;2\\n2 3#"})
+    void revisionEightTakesTheFirstTwoColumnsOfEveryFile(String lines) {
+        String yaml = rumor("GRAPH")
+                .replace("nodes: 4", "nodes: 4, runtimeRevision: 8, overrides: [{nodes: [1], options: {k: 3}}]");
+        Scenario stored = Scenario.fromYaml(yaml.replace("GRAPH", "{edgeList: \"" + lines + "\"}"));
+        assertThat(stored.toYaml()).doesNotContain("EDGES");
+        assertThat(Runner.run(stored, 1).fingerprint())
+                .isEqualTo(Runner.run(Scenario.fromYaml(yaml.replace("GRAPH", "LINE")), 1)
+                        .fingerprint());
     }
 
     @ParameterizedTest

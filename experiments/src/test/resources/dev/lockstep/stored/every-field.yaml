@@ -165,7 +165,7 @@ pbft:
       - closedLoop: {start: 3s, thinkTime: 200ms, operations: {valueSize: {mixture: [{weight: 1, of: 10B}, {weight: 1, of: 50B}]}}}
   faults: [byzantine: {node: 0, at: 2s, lasts: 1s, behaviour: equivocate, victims: [3]}]
   randomFaults: {from: 4s, healAt: 5s, lasts: 100ms, crashes: 0}
-rumor-graph: {protocol: rumor, options: {peers: {graph: {edgeList: "0 1\n1 2\n"}}}}
+rumor-graph: {protocol: rumor, options: {peers: {graph: {edgeList: "0 1\n1 2\n", format: EDGES}}}}
 broadcast-graph: {protocol: broadcast, options: {graph: RING}}
 pbft-reads: {protocol: pbft, options: {optimizations: {readOnly: true}}, checks: {watchdog: null}}
 swim:

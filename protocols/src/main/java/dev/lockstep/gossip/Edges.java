@@ -2,21 +2,13 @@ package dev.lockstep.gossip;
 
 import dev.lockstep.random.Draws;
 import dev.lockstep.random.Mix;
-import java.util.Iterator;
 import java.util.List;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Generates or parses the edges of an {@link OverlayGraph}. Direction, order, duplicates and self-loops have no effect. */
+/** Generates or collects the edges of an {@link OverlayGraph}. Direction, order, duplicates and self-loops have no effect. */
 final class Edges {
-    private static final Pattern COMMENT = Pattern.compile("[#%].*|[\"\ufeff]");
-    private static final Pattern SEPARATOR = Pattern.compile("\\s*[,;]\\s*|\\s+");
-    private static final Pattern ID = Pattern.compile("\\d{1,9}");
-    private static final Pattern COLUMN_NAME = Pattern.compile("[\\p{L}_:].*");
-    private static final int MAX_SHOWN = 60;
-
     private final int nodes;
     private final List<TreeSet<Integer>> neighbours;
 
@@ -25,11 +17,11 @@ final class Edges {
         this.neighbours = Stream.generate(TreeSet<Integer>::new).limit(nodes).toList();
     }
 
-    /** Returns the neighbours of each node, in ascending order. */
-    static int[][] of(OverlayGraph graph, int nodes) {
+    /** Returns the neighbours of each node, in ascending order. The file is null if the graph has no edge list. */
+    static int[][] of(OverlayGraph graph, @Nullable GraphFile file, int nodes) {
         Edges edges = new Edges(nodes);
         switch (graph.shape()) {
-            case EDGE_LIST -> edges.parse(graph.edgeList());
+            case EDGE_LIST -> edges.read(file);
             case LINE -> edges.tree(1);
             case RING -> edges.lattice(1);
             case GRID -> edges.grid();
@@ -46,6 +38,13 @@ final class Edges {
         return one != other
                 && neighbours.get(one).add(other)
                 && neighbours.get(other).add(one);
+    }
+
+    private void read(@Nullable GraphFile file) {
+        if (file == null) {
+            throw new IllegalArgumentException("edgeList is missing: a graph must have an edgeList or another shape");
+        }
+        file.forEachEdge(this::link);
     }
 
     private void tree(int children) {
@@ -95,41 +94,5 @@ final class Edges {
         }
         neighbours.get(node).remove(former);
         neighbours.get(former).remove(node);
-    }
-
-    private void parse(@Nullable String text) {
-        if (text == null) {
-            throw new IllegalArgumentException("edgeList is missing: a graph must have an edgeList or another shape");
-        }
-        boolean isFirst = true;
-        boolean hasEdge = false;
-        Iterator<String> lines = text.lines().iterator();
-        for (int number = 1; lines.hasNext(); number++) {
-            String line = COMMENT.matcher(lines.next()).replaceAll("").strip();
-            if (line.isEmpty()) {
-                continue;
-            }
-            String[] columns = SEPARATOR.split(line, 3);
-            if (columns.length > 1 && isNode(columns[0]) && isNode(columns[1])) {
-                link(Integer.parseInt(columns[0]), Integer.parseInt(columns[1]));
-                hasEdge = true;
-            } else if (!isFirst || !isHeader(columns)) {
-                String shown = line.length() <= MAX_SHOWN ? line : line.substring(0, MAX_SHOWN) + "...";
-                throw new IllegalArgumentException("edgeList, line " + number + ": '" + shown
-                        + "' must begin with two node ids between 0 and " + (nodes - 1));
-            }
-            isFirst = false;
-        }
-        if (!hasEdge) {
-            throw new IllegalArgumentException("edgeList must have at least one line with two node ids, such as '0 1'");
-        }
-    }
-
-    private boolean isNode(String column) {
-        return ID.matcher(column).matches() && Integer.parseInt(column) < nodes;
-    }
-
-    private static boolean isHeader(String[] columns) {
-        return Stream.of(columns).limit(2).allMatch(COLUMN_NAME.asMatchPredicate());
     }
 }

@@ -1,6 +1,7 @@
 package dev.lockstep.gossip;
 
 import dev.lockstep.node.FileText;
+import dev.lockstep.node.Internal;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -12,20 +13,24 @@ import org.jspecify.annotations.Nullable;
  * @param degree with {@code TREE}, the children of a node, at least 1; with {@code SMALL_WORLD}, the mean number of neighbours, even
  * @param rewiring with {@code SMALL_WORLD}, the probability that an edge leads to a random node
  * @param seed with {@code SMALL_WORLD}, selects the graph, independently of the run's seed
- * @param edgeList with {@code EDGE_LIST}, lines that begin with two node ids. A scenario file may name a file instead
+ * @param edgeList with {@code EDGE_LIST}, the text of an edge list, an adjacency list or a Matrix Market file. A scenario file may
+ *     name a file instead
+ * @param format how to read an {@code edgeList} that is ambiguous; null detects it
  */
 public record OverlayGraph(
         Shape shape,
         int degree,
         double rewiring,
         long seed,
-        @FileText @Nullable String edgeList) {
+        @FileText @Nullable String edgeList,
+        @Nullable Format format) {
 
     /**
      * Validates the values. The edges are validated with the scenario, which has the number of nodes.
      *
      * @throws IllegalArgumentException if a value is out of range
      */
+    @Internal
     public OverlayGraph {
         if (degree < 1) {
             throw new IllegalArgumentException("degree=" + degree + " must be at least 1");
@@ -36,6 +41,9 @@ public record OverlayGraph(
         if (!(rewiring >= 0 && rewiring <= 1)) {
             throw new IllegalArgumentException("rewiring=" + rewiring + " must be between 0 and 1");
         }
+        if (format != null && shape != Shape.EDGE_LIST) {
+            throw new IllegalArgumentException("format=" + format + " must be omitted with shape=" + shape);
+        }
         if (edgeList != null) {
             if (shape != Shape.EDGE_LIST) {
                 throw new IllegalArgumentException("shape=" + shape + " must be EDGE_LIST or omitted with an edgeList");
@@ -43,6 +51,11 @@ public record OverlayGraph(
             // The line break distinguishes it from a file name. Interning makes each node's lookup of the graph O(1).
             edgeList = (edgeList.endsWith("\n") ? edgeList : edgeList + "\n").intern();
         }
+    }
+
+    /** Creates a graph whose format is detected. */
+    public OverlayGraph(Shape shape, int degree, double rewiring, long seed, @Nullable String edgeList) {
+        this(shape, degree, rewiring, seed, edgeList, null);
     }
 
     /** Returns a generated graph with degree 4, rewiring 0.1 and seed 1. */
@@ -59,6 +72,11 @@ public record OverlayGraph(
         return of(Shape.EDGE_LIST, lines);
     }
 
+    /** Returns a copy whose {@code edgeList} is read in the given format. */
+    public OverlayGraph withFormat(Format newFormat) {
+        return new OverlayGraph(shape, degree, rewiring, seed, edgeList, newFormat);
+    }
+
     /** Returns the values of the fields that a document omits. */
     static OverlayGraph defaults() {
         return of(Shape.EDGE_LIST);
@@ -73,6 +91,14 @@ public record OverlayGraph(
             }
         }
         return presets;
+    }
+
+    /** The meaning of a line of {@code edgeList}. */
+    public enum Format {
+        /** The first two columns are an edge, and any others are ignored. */
+        EDGES,
+        /** A node is followed by all its neighbours. */
+        ADJACENCY_LIST
     }
 
     /** The source of a graph's edges. */

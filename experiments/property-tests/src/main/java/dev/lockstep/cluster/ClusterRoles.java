@@ -23,7 +23,7 @@ final class ClusterRoles implements Observer {
         protocol = scenario.protocol();
         cluster = scenario.cluster();
         ids = GroupIds.of(scenario.groups(), cluster);
-        Deployment<?> group = Deployment.of(protocol, scenario.options(), ids.one());
+        Deployment<?> group = Deployment.ofOneGroup(scenario);
         groups = Stream.generate(group::roles).limit(ids.groups()).toList();
     }
 

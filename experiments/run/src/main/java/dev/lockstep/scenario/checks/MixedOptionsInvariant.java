@@ -44,7 +44,7 @@ final class MixedOptionsInvariant implements Invariant {
         if (!ReplicaSettings.differInOptions(scenario)) {
             return plain.invariants();
         }
-        Set<Record> options = new LinkedHashSet<>(List.of(scenario.options()));
+        Set<Record> options = new LinkedHashSet<>(List.of(plain.options()));
         for (ReplicaSettings replica : ReplicaSettings.ofOverridden(scenario).values()) {
             replica.deployments().values().forEach(deployment -> options.add(deployment.options()));
         }

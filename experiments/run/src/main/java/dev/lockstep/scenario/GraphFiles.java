@@ -1,0 +1,64 @@
+package dev.lockstep.scenario;
+
+import dev.lockstep.data.NumberFormats;
+import dev.lockstep.data.RecordCopy;
+import dev.lockstep.gossip.Adjacency;
+import dev.lockstep.gossip.OverlayGraph;
+import dev.lockstep.gossip.Peers;
+import dev.lockstep.node.Internal;
+import dev.lockstep.node.RecordClass;
+import dev.lockstep.node.RuntimeFeature;
+import java.lang.reflect.RecordComponent;
+import org.jspecify.annotations.Nullable;
+
+/** The overlay graph that a scenario reads from a file or from inline lines. */
+@Internal
+public final class GraphFiles {
+
+    private GraphFiles() {}
+
+    /** Describes the graph that was read, or returns the empty string if there is none. */
+    public static String describe(Scenario scenario) {
+        OverlayGraph graph = find(optionsOf(scenario));
+        if (graph == null) {
+            return "";
+        }
+        Adjacency read = Adjacency.of(graph, scenario.nodes() / scenario.groups());
+        return "a graph of " + NumberFormats.counted(read.ids(), "node") + " and "
+                + NumberFormats.counted(read.edges(), "edge");
+    }
+
+    /** Returns the options that a scenario runs with. Older revisions take the first two columns of every file. */
+    static Record optionsOf(Scenario scenario) {
+        return RuntimeFeature.DETECTED_GRAPH_FORMATS.isIn(scenario.effectiveRevision())
+                ? scenario.options()
+                : asEdges(scenario.options());
+    }
+
+    private static Record asEdges(Record value) {
+        if (value instanceof OverlayGraph graph) {
+            return graph.edgeList() != null && graph.format() == null
+                    ? graph.withFormat(OverlayGraph.Format.EDGES)
+                    : graph;
+        }
+        RecordComponent component = find(value) == null ? null : holder(value);
+        return component != null && RecordClass.value(value, component) instanceof Record inner
+                ? RecordCopy.with(value, component.getName(), asEdges(inner))
+                : value;
+    }
+
+    private static @Nullable OverlayGraph find(Record value) {
+        if (value instanceof OverlayGraph graph) {
+            return graph.edgeList() == null ? null : graph;
+        }
+        RecordComponent component = holder(value);
+        return component != null && RecordClass.value(value, component) instanceof Record inner ? find(inner) : null;
+    }
+
+    private static @Nullable RecordComponent holder(Record value) {
+        return RecordClass.of(value.getClass()).components().stream()
+                .filter(component -> component.getType() == OverlayGraph.class || component.getType() == Peers.class)
+                .findFirst()
+                .orElse(null);
+    }
+}

@@ -1,0 +1,285 @@
+package dev.lockstep.gossip;
+
+import dev.lockstep.gossip.GraphLines.Row;
+import dev.lockstep.gossip.OverlayGraph.Format;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Where the ids are in the rows of a graph's file. A file that can be read as two different graphs is rejected.
+ *
+ * @param headings the names of the columns, if any
+ * @param rows the rows below the header
+ * @param source the column of an edge's first id
+ * @param target the column of its second id, or {@link #ALL_OTHERS}
+ */
+record GraphLayout(List<String> headings, List<Row> rows, int source, int target) {
+
+    /** The {@code target} of an adjacency list. */
+    static final int ALL_OTHERS = -1;
+
+    private static final Pattern SOURCE = Pattern.compile("(node)?(source|src|from|start|origin|sender)(node)?(id)?");
+    private static final Pattern TARGET =
+            Pattern.compile("(node)?(target|tgt|dst|dest|destination|to|end|receiver)(node)?(id)?");
+    private static final Pattern INDEX = Pattern.compile("|unnamed0|index|id|edge|edgeid|row|no");
+    private static final Pattern ATTRIBUTE =
+            Pattern.compile("|label|name|type|weight|value|count|cost|distance|time|timestamp|date|year");
+    private static final Pattern NOT_ALPHANUMERIC = Pattern.compile("[^\\p{L}\\p{N}]");
+    private static final int MAX_TITLES = 20;
+
+    /** Returns the layout in a format that the user or the file has declared. */
+    static GraphLayout of(List<Row> rows, Format format) {
+        Row first = rows.get(0);
+        boolean hasHeader = isHeaderOfNumbers(rows) || (column(first, SOURCE) >= 0 && column(first, TARGET) >= 0);
+        return new GraphLayout(
+                hasHeader ? first.cells() : List.of(),
+                hasHeader ? rest(rows) : rows,
+                0,
+                format == Format.EDGES ? 1 : ALL_OTHERS);
+    }
+
+    /** Returns the only layout that fits the lines. */
+    static GraphLayout detect(GraphLines lines) {
+        List<Row> rows = lines.rows();
+        Row named = namedHeader(lines);
+        if (named != null) {
+            List<Row> below =
+                    rows.stream().filter(row -> row.number() > named.number()).toList();
+            return withHeader(named, below, column(named, SOURCE), column(named, TARGET));
+        }
+        if (rows.stream().allMatch(row -> row.cell(0).endsWith(":")) || isAdjacencyList(rows)) {
+            return new GraphLayout(List.of(), rows, 0, ALL_OTHERS);
+        }
+        Row first = rows.get(0);
+        if (isMatrix(rows)) {
+            throw first.invalid("begins an adjacency matrix. " + GraphLines.FORMS);
+        }
+        if (!isHeaderOfNumbers(rows) && !first.cell(0).isEmpty()) {
+            requireNoFurtherIds(rows);
+            return new GraphLayout(List.of(), rows, 0, 1);
+        }
+        if (isAdjacencyList(rest(rows))) {
+            return new GraphLayout(List.of(), rest(rows), 0, ALL_OTHERS);
+        }
+        int source = first.size() > 2 && is(first.cell(0), INDEX) ? 1 : 0;
+        boolean namesAttribute = is(first.cell(source), ATTRIBUTE) || is(first.cell(source + 1), ATTRIBUTE);
+        if (first.size() > 1 && namesAttribute) {
+            throw first.invalid("must name the columns of an edge's two ids source and target");
+        }
+        if (source == 0) {
+            requireNoFurtherIds(rest(rows));
+        }
+        return withHeader(first, rest(rows), source, source + 1);
+    }
+
+    /** Returns the ids in a row: a node, and then its neighbours. */
+    List<String> ids(Row row) {
+        if (target != ALL_OTHERS) {
+            return List.of(row.cell(source), row.cell(target));
+        }
+        List<String> ids = new ArrayList<>(row.cells());
+        if (ids.get(0).endsWith(":")) {
+            ids.set(0, ids.get(0).substring(0, ids.get(0).length() - 1));
+        }
+        ids.removeIf(String::isEmpty);
+        return ids;
+    }
+
+    /** Returns the headings, or else the numbers, of the columns that have no ids. */
+    List<String> ignoredColumns() {
+        return IntStream.range(0, target == ALL_OTHERS ? 0 : width(rows))
+                .filter(i -> i != source && i != target)
+                .mapToObj(
+                        i -> i < headings.size() && !headings.get(i).isEmpty() ? headings.get(i) : "column " + (i + 1))
+                .toList();
+    }
+
+    private static GraphLayout withHeader(Row header, List<Row> below, int source, int target) {
+        for (Row row : below) {
+            if (row.cells().equals(header.cells())) {
+                throw row.invalid("repeats the header: remove it");
+            }
+        }
+        if (width(below) > header.size()) {
+            if (source + target > 1) {
+                throw header.invalid("must have a heading for each of the " + width(below) + " columns");
+            }
+            // R and pandas may give the index no heading.
+            requireNoFurtherIds(below);
+        }
+        return new GraphLayout(header.cells(), below, source, target);
+    }
+
+    /** Finds a header with a source and a target, which may follow titles, or be the last comment above the rows. */
+    private static @Nullable Row namedHeader(GraphLines lines) {
+        List<Row> candidates = new ArrayList<>(lines.rows().stream()
+                .limit(MAX_TITLES)
+                .takeWhile(row -> !NodeLabels.isWhole(row.cell(0)) || !NodeLabels.isWhole(row.cell(1)))
+                .toList());
+        Row first = lines.rows().get(0);
+        lines.comments().stream()
+                .filter(comment -> comment.number() == first.number() - 1 && comment.size() == first.size())
+                // A sentence such as "edges from to" is no header of rows that begin with their ids.
+                .filter(comment ->
+                        lines.isDelimited() || comment.cells().stream().allMatch(GraphLayout::isHeading))
+                .forEach(candidates::add);
+        return candidates.stream()
+                .filter(row -> column(row, SOURCE) >= 0 && column(row, TARGET) >= 0)
+                .reduce((one, other) -> other.number() > one.number() && one.size() != lastSize(lines) ? other : one)
+                .orElse(null);
+    }
+
+    private static int lastSize(GraphLines lines) {
+        return lines.rows().get(lines.rows().size() - 1).size();
+    }
+
+    private static boolean isHeading(String cell) {
+        return is(cell, SOURCE) || is(cell, TARGET) || is(cell, INDEX) || is(cell, ATTRIBUTE);
+    }
+
+    /** Returns the column with such a heading, or -1. The plain words take precedence, because start and end may be times. */
+    private static int column(Row header, Pattern heading) {
+        int found = -1;
+        for (int i = 0; i < header.size(); i++) {
+            String cell = header.cell(i);
+            boolean isPlain = cell.equalsIgnoreCase("source") || cell.equalsIgnoreCase("target");
+            if (is(cell, heading) && (isPlain || found < 0 || isTime(header.cell(found)))) {
+                found = i;
+            }
+        }
+        return found > 1 && isTime(header.cell(found)) ? -1 : found;
+    }
+
+    private static boolean isTime(String heading) {
+        return heading.equalsIgnoreCase("start") || heading.equalsIgnoreCase("end");
+    }
+
+    private static boolean is(String cell, Pattern heading) {
+        return heading.matcher(NOT_ALPHANUMERIC.matcher(cell).replaceAll("").toLowerCase(Locale.ROOT))
+                .matches();
+    }
+
+    /** Returns whether the first row has only words, and the second has a number below one of them. */
+    private static boolean isHeaderOfNumbers(List<Row> rows) {
+        Row first = rows.get(0);
+        return rows.size() > 1
+                && first.cells().stream().limit(2).noneMatch(NodeLabels::isNumber)
+                && IntStream.range(0, first.size())
+                        .anyMatch(i -> !NodeLabels.isNumber(first.cell(i))
+                                && NodeLabels.isNumber(rows.get(1).cell(i)));
+    }
+
+    /** Returns whether each id has one line, and either each edge is on both of its lines or, as from NetworkX, an id stands alone. */
+    private static boolean isAdjacencyList(List<Row> rows) {
+        Map<String, Set<String>> lists = new LinkedHashMap<>();
+        for (Row row : rows) {
+            Set<String> listed = new LinkedHashSet<>(row.cells().subList(1, row.size()));
+            if (listed.size() < row.size() - 1 || lists.put(row.cell(0), listed) != null) {
+                return false;
+            }
+        }
+        boolean isMutual = true;
+        for (Row row : rows) {
+            for (String neighbour : row.cells().subList(1, row.size())) {
+                Set<String> back = lists.get(neighbour);
+                if (back == null) {
+                    return false;
+                }
+                isMutual &= back.contains(row.cell(0));
+            }
+        }
+        return isMutual || rows.stream().anyMatch(row -> row.size() == 1);
+    }
+
+    /** Recognizes a matrix with or without a row and a column of labels. */
+    private static boolean isMatrix(List<Row> rows) {
+        int width = width(rows);
+        for (int top = 0; top <= 1; top++) {
+            for (int left = 0; left <= 1; left++) {
+                if (width - left >= 3
+                        && rows.size() - top >= 3
+                        && isMatrix(rows.subList(top, rows.size()), left, width)) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    private static boolean isMatrix(List<Row> rows, int left, int width) {
+        int size = width - left;
+        boolean isBinary =
+                rows.stream().allMatch(row -> row.cells().stream().skip(left).allMatch(GraphLayout::isBit));
+        if (isBinary || rows.size() != size) {
+            return isBinary;
+        }
+        boolean isNumeric = rows.stream()
+                .flatMap(row -> row.cells().stream().skip(left))
+                .allMatch(cell -> cell.isEmpty() || NodeLabels.isNumber(cell));
+        // A few edges with a weight and a time are square by chance, but their diagonal varies.
+        long diagonal = IntStream.range(0, size)
+                .mapToObj(i -> rows.get(i).cell(left + i))
+                .distinct()
+                .count();
+        boolean isFull = rows.stream().allMatch(row -> row.size() == width);
+        return diagonal == 1 || (isNumeric && isFull && size > 4);
+    }
+
+    private static boolean isBit(String cell) {
+        int value = NodeLabels.value(cell);
+        return cell.isEmpty() || value == 0 || value == 1;
+    }
+
+    /** Rejects rows whose further columns may be ids: those of an adjacency list, or of an edge that follows an index. */
+    private static void requireNoFurtherIds(List<Row> rows) {
+        List<Row> wide = rows.stream().filter(row -> row.size() > 2).toList();
+        boolean mayBeIds = wide.stream()
+                .allMatch(row -> NodeLabels.isLabel(row.cell(2))
+                        && NodeLabels.isWhole(row.cell(2)) == NodeLabels.isWhole(row.cell(1))
+                        && NodeLabels.isNumber(row.cell(2)) == NodeLabels.isNumber(row.cell(1)));
+        if (wide.isEmpty() || !mayBeIds) {
+            return;
+        }
+        boolean isRagged = rows.stream().mapToInt(Row::size).distinct().count() > 1;
+        boolean firstIsKey = values(rows, 0).size() == rows.size();
+        if (isRagged && !firstIsKey && NodeLabels.value(rows.get(0).cell(0)) == rows.size() - 1) {
+            throw rows.get(0)
+                    .invalid(
+                            "begins a METIS file: remove this line, and begin each other line with its node's id, from 1. "
+                                    + GraphLines.FORMS);
+        }
+        // In a list of contacts, a time comes first, and only the other two columns share values.
+        boolean firstIsApart = values(rows, 0).size() > 1
+                && Collections.disjoint(values(rows, 0), values(rows, 1))
+                && !Collections.disjoint(values(rows, 1), values(rows, 2));
+        if (isRagged || firstIsKey || firstIsApart) {
+            throw wide.get(0)
+                    .invalid(
+                            "may be an edge with a weight, a node with its neighbours, or an index or time and an edge:"
+                                    + " set the graph's format to EDGES or ADJACENCY_LIST, or add a header that names"
+                                    + " every column, such as 'index source target'");
+        }
+    }
+
+    private static Set<String> values(List<Row> rows, int column) {
+        return rows.stream().map(row -> row.cell(column)).collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    private static List<Row> rest(List<Row> rows) {
+        return rows.subList(1, rows.size());
+    }
+
+    private static int width(List<Row> rows) {
+        return rows.stream().mapToInt(Row::size).max().orElse(0);
+    }
+}
