@@ -3,14 +3,14 @@ package dev.lockstep.pbft;
 import dev.lockstep.node.NodeContext;
 
 /**
- * The adaptive timeout for state transfer fetches and {@link GapRepair}: the smoothed round-trip time plus four times its mean deviation
+ * The adaptive timeout for state transfer fetches and {@link RepairTimeout}: the smoothed round-trip time plus four times its mean deviation
  * (Jacobson and Karels 1988, RFC 6298), and at least twice the round-trip time. It doubles after each consecutive
  * expiry.
  */
 final class FetchTimeoutEstimator {
 
     /** The minimum timeout. A shorter one would not save enough time to justify another message. */
-    private static final long MIN_NANOS = 1_000_000;
+    static final long MIN_NANOS = 1_000_000;
 
     private static final int MAX_DOUBLINGS = 20;
 

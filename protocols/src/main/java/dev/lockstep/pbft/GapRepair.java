@@ -1,6 +1,8 @@
 package dev.lockstep.pbft;
 
 import dev.lockstep.node.NodeContext;
+import dev.lockstep.node.RuntimeFeature;
+import dev.lockstep.pbft.OrderingMessage.Commit;
 import dev.lockstep.pbft.Slot.Stage;
 import dev.lockstep.pbft.TransferMessage.BatchData;
 import dev.lockstep.pbft.TransferMessage.Nack;
@@ -12,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Repairs the loss of a datagram without waiting for the status interval. This is not in the papers. A replica measures
  * how long its slots take to commit. When a slot is overdue, it requests each message that it still needs from the sender.
  *
- * <p>The timeout doubles with each round of requests, until a slot commits without one (Karn's algorithm), so a slow or
+ * <p>The {@link RepairTimeout} grows with the rounds of requests, until a slot commits without one, so a slow or
  * overloaded cluster gets few. Once it reaches the status interval, {@link MessageRetransmission} works alone.
  */
 final class GapRepair {
@@ -24,7 +26,7 @@ final class GapRepair {
     private final Ordering ordering;
     private final MessageRetransmission retransmission;
     private final long intervalNanos;
-    private final FetchTimeoutEstimator timeout;
+    private final RepairTimeout timeout;
 
     /** The assigned slots of this view that have not committed, by sequence number and therefore by age. */
     private final TreeMap<Long, Pending> pending = new TreeMap<>();
@@ -47,7 +49,7 @@ final class GapRepair {
         this.ordering = ordering;
         this.retransmission = retransmission;
         intervalNanos = replica.options.statusInterval().toNanos();
-        timeout = new FetchTimeoutEstimator(intervalNanos);
+        timeout = new RepairTimeout(intervalNanos);
     }
 
     /** Forgets the slots of the previous view. */
@@ -58,8 +60,22 @@ final class GapRepair {
         highestAssigned = 0;
     }
 
+    /** Watches the slot of a message. A backup's commit that arrives without its prepare suggests loss. */
+    void notice(NodeContext context, int from, OrderingMessage message) {
+        notice(context, message.sequence());
+        if (message instanceof Commit commit
+                && commit.view() == replica.view()
+                && from != replica.primary()
+                && RuntimeFeature.LOSS_AWARE_REPAIR.isIn(context)) {
+            Slot slot = replica.log.known(commit.sequence());
+            if (slot != null && slot.commits.has(from) && !slot.prepares.has(from)) {
+                timeout.noticeLoss();
+            }
+        }
+    }
+
     /** Watches the slots up to a sequence number if the primary or f + 1 replicas show that it is assigned. */
-    void notice(NodeContext context, long sequence) {
+    private void notice(NodeContext context, long sequence) {
         Slot slot = sequence > highestAssigned ? replica.log.known(sequence) : null;
         int weak = replica.quorums.weak();
         if (slot != null && (slot.stage != Stage.EMPTY || slot.prepares.reaches(weak) || slot.commits.reaches(weak))) {
