@@ -77,6 +77,42 @@ class BroadcastTest {
         assertThat(figure(result, "messagesBroadcast")).isBetween(messages - 1.0, messages + 1.0);
     }
 
+    /** The fingerprints were recorded with release 149ff8f94. */
+    @Tag("golden")
+    @ParameterizedTest
+    @CsvSource({"5, TREE, 0, 47f963ff690591e1", "12, FLOOD, 0.02, 8a5f83882fbaa33d"})
+    void revisionEightRepeatsAPartitionAndALastingSplitHasANote(
+            int nodes, Dissemination dissemination, String loss, String fingerprint) {
+        Scenario scenario = Scenario.fromYaml("""
+                protocol: broadcast
+                nodes: %d
+                options: {dissemination: %s}
+                network: {ordering: DATAGRAM, loss: %s}
+                workload: {openLoop: {rate: 2}}
+                faults: [partition: {at: 8s, lasts: 15s, groups: [40%%, rest]}]
+                duration: 45s
+                """.formatted(nodes, dissemination, loss));
+        RunResult released = Runner.run(scenario.toBuilder().runtimeRevision(8).build(), 1);
+        RunNote split = new RunNote(RunNote.Kind.SPLIT_OVERLAY, "", 2);
+
+        assertThat(released.fingerprint()).isEqualTo(fingerprint);
+        assertThat(RunNotes.of(released).all().contains(split)).isEqualTo(nodes == 5);
+        assertThat(RunNotes.of(Runner.run(scenario, 1)).all()).noneMatch(note -> note.kind() == split.kind());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10s, 1", "20s, 2"})
+    void aRestartedNodeIsAPartOnlyOnceItHasHadTimeToJoin(String duration, int parts) {
+        RunResult result = Runner.run(Scenario.fromYaml("""
+                protocol: broadcast
+                workload: {openLoop: {rate: 1}}
+                faults: [crash: {node: 4, at: 5s, lasts: 4s}, isolate: {node: 4, at: 6s, lasts: 1h}]
+                duration: %s
+                """.formatted(duration)), 1);
+
+        assertThat(figure(result, "overlayParts")).isEqualTo(parts);
+    }
+
     private static RunResult run(Dissemination dissemination) {
         Scenario scenario = new GossipBroadcastCompare()
                 .scenario().toBuilder()

@@ -3,6 +3,7 @@ package dev.lockstep.laws;
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.SetMultimap;
 import com.google.common.primitives.Longs;
+import dev.lockstep.gossip.Delivery;
 import dev.lockstep.gossip.broadcast.BroadcastEvent;
 import dev.lockstep.gossip.broadcast.BroadcastOptions;
 import dev.lockstep.gossip.broadcast.BroadcastProtocol;
@@ -403,26 +404,39 @@ final class Quantities implements ToDoubleFunction<String> {
                         .map(event -> Map.entry(event.node(), event.content().rumor()))
                         .distinct()
                         .count());
-        Set<Integer> live = new HashSet<>();
-        Map<Long, Integer> audience = new HashMap<>();
-        SetMultimap<Long, Integer> reached = HashMultimap.create();
+        values.put("$coverage", coverage());
+    }
+
+    /** Returns the sum over the rumors or broadcasts of the fraction of their audience that they reached. */
+    private double coverage() {
+        Set<Integer> down = new HashSet<>();
+        Map<Long, Set<Integer>> lacking = new HashMap<>();
+        SetMultimap<Long, Integer> crashed = HashMultimap.create();
+        Map<Long, Integer> reached = new HashMap<>();
         for (Event<ProtocolEvent> event : run.events) {
-            if (event.content() instanceof NodeLifecycle.Started && run.cluster.isReplica(event.node())) {
-                live.add(event.node());
+            int node = event.node();
+            if (event.content() instanceof NodeLifecycle.Started) {
+                down.remove(node);
             } else if (event.content() instanceof NodeLifecycle.Crashed) {
-                live.remove(event.node());
-            } else if (event.content() instanceof BroadcastEvent.Broadcast broadcast) {
-                audience.putIfAbsent(broadcast.message(), live.size());
-            } else if (event.content() instanceof BroadcastEvent.Delivered delivered) {
-                reached.put(delivered.message(), event.node());
+                down.add(node);
+                lacking.keySet().forEach(item -> crashed.put(item, node));
+            } else if (event.content() instanceof Delivery delivery) {
+                Set<Integer> nodes = lacking.computeIfAbsent(
+                        delivery.item(),
+                        first -> IntStream.range(0, run.cluster.replicas())
+                                .filter(replica -> !down.contains(replica))
+                                .boxed()
+                                .collect(Collectors.toCollection(HashSet::new)));
+                if (nodes.remove(node)) {
+                    nodes.removeAll(crashed.get(delivery.item()));
+                    reached.merge(delivery.item(), 1, Integer::sum);
+                }
             }
         }
-        values.put(
-                "$broadcastCoverage",
-                audience.entrySet().stream()
-                        .mapToDouble(message ->
-                                Math.min(1, reached.get(message.getKey()).size() / (double) message.getValue()))
-                        .sum());
+        return reached.entrySet().stream()
+                .mapToDouble(item -> item.getValue()
+                        / (double) (item.getValue() + lacking.get(item.getKey()).size()))
+                .sum();
     }
 
     /** Returns the longest time in seconds for which one of several sets of nodes had no such event. */

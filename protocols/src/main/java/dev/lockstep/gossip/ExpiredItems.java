@@ -9,6 +9,7 @@ import java.util.BitSet;
 /**
  * Tells a measure which items no running node accepts any more, so that it can fold them into totals. A node rejects an item two
  * {@link Generations} after it has delivered a later one. A node that is cut off delivers none, so the items that it lacks do not expire.
+ * A node that is paused drops no generation, so one begins here only when every running node has made another delivery.
  */
 @Internal
 public final class ExpiredItems {
@@ -19,8 +20,11 @@ public final class ExpiredItems {
     private final long[] highestDelivered;
     private final BitSet down = new BitSet();
 
-    /** The highest id that every running node had reached, at the start of each recent generation, oldest first. */
+    /** The highest id that every running node had reached, at the end of each recent generation, oldest first. */
     private final long[] reached = new long[GENERATIONS + 1];
+
+    /** The running nodes that have delivered nothing since the last generation ended. */
+    private final BitSet silent = new BitSet();
 
     private long generationStartNanos;
 
@@ -37,20 +41,30 @@ public final class ExpiredItems {
             return false;
         } else if (event instanceof Delivery delivery) {
             highestDelivered[node] = Math.max(highestDelivered[node], delivery.item());
-            if (timeNanos - generationStartNanos >= generationNanos) {
-                beginGeneration(timeNanos);
+            stopAwaiting(node, timeNanos);
+            if (timeNanos - generationStartNanos >= generationNanos && silent.isEmpty()) {
+                endGeneration();
                 return true;
             }
         } else if (event instanceof NodeLifecycle.Crashed) {
             down.set(node);
+            stopAwaiting(node, timeNanos);
         } else if (event instanceof NodeLifecycle.Started) {
             down.clear(node);
         }
         return false;
     }
 
-    private void beginGeneration(long timeNanos) {
-        generationStartNanos = timeNanos;
+    private void stopAwaiting(int node, long timeNanos) {
+        if (silent.get(node)) {
+            silent.clear(node);
+            generationStartNanos = timeNanos;
+        }
+    }
+
+    private void endGeneration() {
+        silent.set(0, highestDelivered.length);
+        silent.andNot(down);
         long lowest = Long.MAX_VALUE;
         for (int node = down.nextClearBit(0); node < highestDelivered.length; node = down.nextClearBit(node + 1)) {
             lowest = Math.min(lowest, highestDelivered[node]);

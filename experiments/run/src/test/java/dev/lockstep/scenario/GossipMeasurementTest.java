@@ -115,6 +115,28 @@ class GossipMeasurementTest {
                 .isCloseTo(exact(values, "wholeRun.bytesPerOperation"), withinPercentage(1));
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "protocol: rumor, options: {removal: NEVER, period: 100ms} | reachedAll | 1 | tLastSeconds",
+                "protocol: broadcast, options: {joinWindow: 0s} | deliveredToAll | 1 | lastDeliverySeconds",
+                "preset: memberlist-lan | userEventsIncomplete | 0 | userEventP99Seconds"
+            })
+    void nodesThatWereDownNeitherLowerTheReachNorDelayIt(String fields, String reach, double expected, String delay) {
+        for (String restart : List.of("", ", lasts: 14s")) {
+            Map<String, Number> values = run(
+                    fields + ", nodes: 6, clients: 1, window: {from: 8s, until: 12s}, faults: [crash: {node: 5, at: 3s"
+                            + restart + "}]",
+                    "rate: 2",
+                    20);
+
+            assertThat(exact(values, reach)).isEqualTo(expected);
+            // the restart is 5 s after the last measured item
+            assertThat(exact(values, delay)).isLessThan(5);
+        }
+    }
+
     @Test
     void broadcastCountsTheJoiningOnlyOnRequest() {
         String fields = "protocol: broadcast, nodes: 30";

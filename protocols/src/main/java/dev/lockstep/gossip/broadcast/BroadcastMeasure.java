@@ -2,6 +2,7 @@ package dev.lockstep.gossip.broadcast;
 
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
+import dev.lockstep.gossip.Audience;
 import dev.lockstep.gossip.Cohort;
 import dev.lockstep.gossip.ExpiredItems;
 import dev.lockstep.gossip.SeenItems;
@@ -21,14 +22,13 @@ import java.util.function.LongPredicate;
 
 /**
  * Measures the metrics of the Plumtree paper, averaged over a {@link Cohort} of messages: reliability (deliveries as a
- * fraction of the nodes that were up at the time of the broadcast), relative message redundancy (redundant copies per
+ * fraction of the {@link Audience}), relative message redundancy (redundant copies per
  * necessary copy) and last delivery hop.
  */
 final class BroadcastMeasure implements SpreadMeasure {
 
     private static final Quantity<Spread> IS_COMPLETE = Quantity.of(spread -> spread.isComplete() ? 1 : 0);
-    private static final Quantity<Spread> RELIABILITY =
-            Quantity.of(spread -> Math.min(1, spread.delivered / (double) spread.liveNodes));
+    private static final Quantity<Spread> RELIABILITY = Quantity.of(spread -> spread.audience.reachedFraction());
     private static final Quantity<Spread> REDUNDANT = Quantity.of(spread -> spread.redundant);
     private static final Quantity<Spread> NECESSARY = Quantity.of(spread -> spread.delivered - 1);
     private static final Quantity<Spread> SPURIOUS_GRAFTS = Quantity.of(spread -> spread.spuriousGrafts);
@@ -47,8 +47,7 @@ final class BroadcastMeasure implements SpreadMeasure {
     private final Folded inWindow = new Folded();
     private final Folded outside = new Folded();
     private final int[] neighbours;
-    private final boolean[] isUp;
-    private int up;
+    private final BitSet up = new BitSet();
     private LongPredicate window = startNanos -> true;
 
     private long grafts;
@@ -56,7 +55,7 @@ final class BroadcastMeasure implements SpreadMeasure {
     private static final class Spread {
 
         private final long startNanos;
-        private final int liveNodes;
+        private final Audience audience;
         private final BitSet reached = new BitSet();
         private int delivered;
         private int lastHops;
@@ -65,14 +64,14 @@ final class BroadcastMeasure implements SpreadMeasure {
         private int spuriousGrafts;
         private long lastNanos;
 
-        Spread(long startNanos, int liveNodes) {
+        Spread(long startNanos, BitSet up) {
             this.startNanos = startNanos;
-            this.liveNodes = liveNodes;
+            this.audience = new Audience(up);
             this.lastNanos = startNanos;
         }
 
         boolean isComplete() {
-            return delivered >= liveNodes;
+            return audience.isComplete();
         }
 
         long nanos() {
@@ -84,12 +83,17 @@ final class BroadcastMeasure implements SpreadMeasure {
             if (isComplete()) {
                 return lastNanos;
             }
-            return endNanos - lastNanos >= quietNanos ? lastNanos + quietNanos : UNKNOWN;
+            return endNanos - lastNanos >= quietNanos ? quietSinceNanos() + quietNanos : UNKNOWN;
+        }
+
+        /** Returns the time of the last delivery, as precisely as a folded message keeps it. */
+        long quietSinceNanos() {
+            return startNanos + SpreadTimes.rounded(nanos());
         }
 
         /** A message that never left its origin has no delay. */
         boolean hasDelay() {
-            return delivered > 1 || liveNodes == 1;
+            return audience.reached() > 1 || isComplete();
         }
     }
 
@@ -114,7 +118,7 @@ final class BroadcastMeasure implements SpreadMeasure {
                 lastCompleteNanos = Math.max(lastCompleteNanos, spread.lastNanos);
             } else {
                 incomplete.add(SpreadTimes.rounded(spread.nanos()), true, 1);
-                lastIncompleteNanos = Math.max(lastIncompleteNanos, spread.lastNanos);
+                lastIncompleteNanos = Math.max(lastIncompleteNanos, spread.quietSinceNanos());
             }
         }
 
@@ -131,7 +135,6 @@ final class BroadcastMeasure implements SpreadMeasure {
         repairNanos = options.graftTimeout().plus(options.keepAlive()).toNanos();
         replicas = cluster.replicas();
         neighbours = new int[replicas];
-        isUp = new boolean[replicas];
     }
 
     @Override
@@ -146,8 +149,10 @@ final class BroadcastMeasure implements SpreadMeasure {
             if (spread != null && !spread.reached.get(node)) {
                 spread.reached.set(node);
                 spread.delivered++;
-                spread.lastHops = Math.max(spread.lastHops, delivered.hops());
-                spread.lastNanos = timeNanos;
+                if (spread.audience.deliver(node)) {
+                    spread.lastHops = Math.max(spread.lastHops, delivered.hops());
+                    spread.lastNanos = timeNanos;
+                }
             }
         } else if (event instanceof BroadcastEvent.Redundant copy) {
             Spread spread = messages.get(copy.message());
@@ -187,11 +192,11 @@ final class BroadcastMeasure implements SpreadMeasure {
     }
 
     private void observeLifecycle(int node, ProtocolEvent event) {
-        boolean isNowUp =
-                event instanceof NodeLifecycle.Started || (isUp[node] && !(event instanceof NodeLifecycle.Crashed));
-        if (isNowUp != isUp[node]) {
-            isUp[node] = isNowUp;
-            up += isNowUp ? 1 : -1;
+        if (event instanceof NodeLifecycle.Started) {
+            up.set(node);
+        } else if (event instanceof NodeLifecycle.Crashed) {
+            up.clear(node);
+            messages.values().forEach(spread -> spread.audience.interrupt(node));
         }
     }
 
@@ -250,10 +255,10 @@ final class BroadcastMeasure implements SpreadMeasure {
         long links = 0;
         long alone = 0;
         for (int node = 0; node < replicas; node++) {
-            links += isUp[node] ? neighbours[node] : 0;
-            alone += isUp[node] && neighbours[node] == 0 ? 1 : 0;
+            links += up.get(node) ? neighbours[node] : 0;
+            alone += up.get(node) && neighbours[node] == 0 ? 1 : 0;
         }
-        report.putRatio("neighboursMean", (double) links, up);
+        report.putRatio("neighboursMean", (double) links, up.cardinality());
         report.put("nodesAlone", alone);
     }
 }

@@ -16,7 +16,7 @@ final class BroadcastMetrics {
                     .asReach()
                     .asHeadline()
                     .absentWhen("nothing was broadcast")
-                    .revised(1),
+                    .revised(2),
             SpreadMetrics.DELIVERY_P50.asHeadline(),
             SpreadMetrics.DELIVERY_P99.asHeadline(),
             SpreadMetrics.REACHED,
@@ -24,7 +24,7 @@ final class BroadcastMetrics {
             Metric.fraction("deliveredToAll", "Fraction of the messages that all live nodes delivered.")
                     .higherIsBetter()
                     .absentWhen("nothing was broadcast")
-                    .revised(1),
+                    .revised(2),
             Metric.number("relativeMessageRedundancy", "Redundant copies per necessary copy.")
                     .lowerIsBetter()
                     .asHeadline()
@@ -36,13 +36,13 @@ final class BroadcastMetrics {
                     .lowerIsBetter()
                     .asHeadline()
                     .absentWhen("no message reached another node")
-                    .revised(2),
+                    .revised(3),
             Metric.seconds(
                             "lastDeliverySeconds",
                             "Time to the last delivery of a message, averaged over those that spread.")
                     .lowerIsBetter()
                     .absentWhen("no message reached another node")
-                    .revised(2),
+                    .revised(3),
             Metric.count("grafts", "Graft requests that repaired the broadcast tree.")
                     .neutral(),
             Metric.count(
@@ -53,7 +53,13 @@ final class BroadcastMetrics {
                     .neutral()
                     .absentWhen("no node is up"),
             Metric.count("nodesAlone", "Live nodes without a neighbour at the end.")
-                    .lowerIsBetter());
+                    .lowerIsBetter(),
+            Metric.count(
+                            "overlayParts",
+                            "Connected components of the overlay at the end, without nodes that are down or joining.")
+                    .lowerIsBetter()
+                    .acrossGroups(Metric.Aggregation.MAX)
+                    .absentWhen("the overlay graph is fixed"));
 
     private BroadcastMetrics() {}
 }

@@ -9,24 +9,28 @@ final class RumorMetrics {
 
     static final List<Metric> ALL = List.of(
             Metric.count("rumors", "Rumors that at least one node received.").higherIsBetter(),
-            Metric.fraction("deliveryRatio", "Fraction of the nodes that a rumor reached, averaged over the rumors.")
+            Metric.fraction(
+                            "deliveryRatio",
+                            "Fraction of the live nodes that a rumor reached, averaged over the rumors.")
                     .higherIsBetter()
                     .asReach()
                     .asHeadline()
                     .absentWhen("there was no rumor")
-                    .revised(1),
+                    .revised(2),
             SpreadMetrics.DELIVERY_P50.asHeadline(),
             SpreadMetrics.DELIVERY_P99,
             SpreadMetrics.REACHED,
             SpreadMetrics.TRAFFIC,
-            Metric.fraction("residue", "Fraction of the nodes that a rumor did not reach, averaged over the rumors.")
+            Metric.fraction(
+                            "residue",
+                            "Fraction of the live nodes that a rumor did not reach, averaged over the rumors.")
                     .lowerIsBetter()
                     .absentWhen("there was no rumor, or deliveryRatio is a lower bound")
-                    .revised(1),
-            Metric.fraction("reachedAll", "Fraction of the rumors that reached every node.")
+                    .revised(2),
+            Metric.fraction("reachedAll", "Fraction of the rumors that reached every live node.")
                     .higherIsBetter()
                     .absentWhen("there was no rumor")
-                    .revised(1),
+                    .revised(2),
             Metric.number("trafficPerNode", "Copies sent per rumor and node.")
                     .lowerIsBetter()
                     .asHeadline()
@@ -41,19 +45,19 @@ final class RumorMetrics {
                             "Mean cycles (periods, if unsynchronized) from the origin of a rumor to a " + "delivery.")
                     .lowerIsBetter()
                     .absentWhen("no rumor left its origin")
-                    .revised(2),
+                    .revised(3),
             Metric.number(
                             "tLastCycles",
                             "Cycles from the origin of a rumor to its last delivery, averaged over the "
                                     + "rumors. Nodes that it never reached do not count.")
                     .lowerIsBetter()
                     .absentWhen("no rumor left its origin")
-                    .revised(2),
+                    .revised(3),
             Metric.seconds("tLastSeconds", "The interval of tLastCycles in seconds.")
                     .lowerIsBetter()
                     .asHeadline()
                     .absentWhen("no rumor left its origin")
-                    .revised(2),
+                    .revised(3),
             Metric.count("stillInterested", "Pairs of node and rumor that were still spreading at the end.")
                     .neutral(),
             Metric.count("turnedAway", "Contacts rejected by the connection limit.")

@@ -61,9 +61,9 @@ final class UserEventMeasure implements SpreadMeasure {
 
     private void finish(Spread spread, long timeNanos) {
         if (window.test(spread.startNanos)) {
-            finished.merge(
-                    spread.index, new Counts(1, spread.isRepaired ? 1 : 0, spread.isInterrupted ? 1 : 0), Counts::plus);
-            times.add(SpreadTimes.rounded(timeNanos - spread.startNanos), !spread.isInterrupted, 1);
+            boolean isComplete = spread.audience.isComplete();
+            finished.merge(spread.index, new Counts(1, spread.isRepaired ? 1 : 0, isComplete ? 0 : 1), Counts::plus);
+            times.add(SpreadTimes.rounded(timeNanos - spread.startNanos), isComplete, 1);
             lastFinishNanos = timeNanos;
         }
     }

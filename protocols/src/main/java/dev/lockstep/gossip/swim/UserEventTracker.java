@@ -1,5 +1,6 @@
 package dev.lockstep.gossip.swim;
 
+import dev.lockstep.gossip.Audience;
 import dev.lockstep.gossip.SeenItems;
 import dev.lockstep.gossip.swim.UserEvent.Delivered;
 import dev.lockstep.gossip.swim.UserEvent.Source;
@@ -13,8 +14,7 @@ import java.util.Map;
 import java.util.function.ObjLongConsumer;
 
 /**
- * Tracks each user event until no member is waiting for it. A member is waiting if it was up when the event was
- * accepted and has not received it, crashed or left since. A finished event occupies only one bit.
+ * Tracks each user event until no member of its {@link Audience} is waiting for it. A finished event occupies only one bit.
  */
 final class UserEventTracker {
 
@@ -34,7 +34,7 @@ final class UserEventTracker {
         final int index;
 
         final long startNanos;
-        final BitSet missing;
+        final Audience audience;
 
         /** The live members that have delivered it. */
         final BitSet holders = new BitSet();
@@ -44,14 +44,11 @@ final class UserEventTracker {
 
         boolean isRepaired;
 
-        /** Whether the last member that lacked it crashed or left instead of receiving it. */
-        boolean isInterrupted;
-
         private Spread(long item, int index, long startNanos, BitSet members) {
             this.index = index;
             this.item = item;
             this.startNanos = startNanos;
-            this.missing = (BitSet) members.clone();
+            this.audience = new Audience(members);
         }
     }
 
@@ -97,9 +94,9 @@ final class UserEventTracker {
         }
         spread.lamportTime = Math.min(spread.lamportTime, delivered.lamportTime());
         spread.holders.set(node, members.get(node));
-        spread.isRepaired |= spread.missing.get(node) && delivered.source() == Source.SYNC;
-        spread.missing.clear(node);
-        if (spread.missing.isEmpty()) {
+        spread.isRepaired |= spread.audience.waiting().get(node) && delivered.source() == Source.SYNC;
+        spread.audience.deliver(node);
+        if (spread.audience.waiting().isEmpty()) {
             pending.remove(item);
             finished.accept(spread, timeNanos);
         }
@@ -110,10 +107,8 @@ final class UserEventTracker {
         for (Iterator<Spread> spreads = pending().iterator(); spreads.hasNext(); ) {
             Spread spread = spreads.next();
             spread.holders.clear(node);
-            spread.missing.clear(node);
-            if (spread.missing.isEmpty()) {
+            if (spread.audience.interrupt(node) && spread.audience.waiting().isEmpty()) {
                 spreads.remove();
-                spread.isInterrupted = true;
                 finished.accept(spread, timeNanos);
             }
         }

@@ -105,10 +105,10 @@ final class UserEventsSpread implements Invariant {
             }
             if (isRepairable(spread)) {
                 throw violation("user event " + spread.item + ", accepted at " + spread.startNanos / NANOS_PER_SECOND
-                                + " s, has not reached members " + spread.missing + " after "
+                                + " s, has not reached members " + spread.audience.waiting() + " after "
                                 + boundNanos / NANOS_PER_SECOND + " s without faults")
                         .rule("user-event-not-delivered")
-                        .nodes(spread.missing);
+                        .nodes(spread.audience.waiting());
             }
             lost++;
             spreads.remove();

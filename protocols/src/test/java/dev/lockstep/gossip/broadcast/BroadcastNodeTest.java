@@ -101,6 +101,37 @@ class BroadcastNodeTest {
     }
 
     @Test
+    void lostNeighboursAreRetriedInTurnUntilTheyAreLinked() {
+        start(Dissemination.TREE);
+        loseNeighbours(1, 2, 3, 4, 5);
+        loseNeighbours(6, 7);
+        expire(BroadcastTimer.SHUFFLE);
+        expire(BroadcastTimer.SHUFFLE);
+        for (int lost = 1; lost <= 7; lost++) {
+            assertThat(context.sentTo(lost)).containsOnly(new Neighbour(false));
+        }
+
+        context.clearEffects();
+        node.receive(context, 1, new NeighbourAnswer(false));
+        node.receive(context, 1, new NeighbourAnswer(true));
+        expire(BroadcastTimer.SHUFFLE);
+        expire(BroadcastTimer.SHUFFLE);
+        assertThat(context.sentTo(1)).filteredOn(Neighbour.class::isInstance).containsExactly(new Neighbour(true));
+    }
+
+    @Test
+    void aNodeWhoseLostNeighboursNeverReturnAsksOthers() {
+        start(Dissemination.TREE);
+        loseNeighbours(1);
+        connect(2);
+        for (int i = 0; i < 10; i++) {
+            expire(BroadcastTimer.SHUFFLE);
+        }
+        assertThat(context.sent())
+                .anyMatch(sent -> sent.to() > 2 && sent.message().equals(new Neighbour(true)));
+    }
+
+    @Test
     void aSilentNeighbourIsReplacedFromThePassiveView() {
         start(Dissemination.TREE);
         connect(1, 2);
@@ -243,6 +274,14 @@ class BroadcastNodeTest {
             node.receive(context, neighbour, new Neighbour(false));
         }
         assertThat(context.emitted(BroadcastEvent.NeighboursChanged.class)).hasSize(neighbours.length);
+    }
+
+    private void loseNeighbours(int... neighbours) {
+        connect(neighbours);
+        for (int i = 0; i < 5; i++) {
+            expire(BroadcastTimer.KEEP_ALIVE);
+        }
+        context.clearEffects();
     }
 
     private void expire(BroadcastTimer timer) {
