@@ -4,7 +4,9 @@ import static dev.lockstep.node.NodeAssertions.checkAtMost;
 import static dev.lockstep.node.NodeAssertions.checkEqual;
 import static dev.lockstep.node.NodeAssertions.checkNot;
 
+import dev.lockstep.node.ContentHash;
 import dev.lockstep.node.CpuWork;
+import dev.lockstep.node.Message;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.raft.ClientMessage.Answer;
 import dev.lockstep.raft.ClientMessage.OtherSessionOpen;
@@ -26,6 +28,21 @@ final class LogApplier {
 
     /** A response waits for its whole batch, so an apply thread gets small ones. */
     private static final int MAX_WORKER_BATCH = 8;
+
+    /** A local message that ensures a next callback. */
+    record ApplyDue() implements Message {
+        private static final long KIND = ContentHash.hash("apply-due");
+
+        @Override
+        public int sizeBytes() {
+            return 0;
+        }
+
+        @Override
+        public long contentHash() {
+            return KIND;
+        }
+    }
 
     private final Server server;
     private final ReplicatedMachine machine;
@@ -54,9 +71,24 @@ final class LogApplier {
      * already committed.
      */
     void commitTo(NodeContext context, long index, boolean asLeader) {
-        if (index <= server.commitIndex) {
-            return;
+        if (index > server.commitIndex) {
+            commit(context, index, asLeader);
+            applyCommitted(context);
         }
+    }
+
+    /** Advances a leader's commit index, and leaves applying to the next callback, so that the messages of this one do not wait. */
+    void commitAndApplyLater(NodeContext context, long index) {
+        commit(context, index, true);
+        context.send(server.id, new ApplyDue());
+    }
+
+    /** Returns whether entries wait for {@link #applyCommitted}, which only {@link #commitAndApplyLater} causes. */
+    boolean isBehind() {
+        return lastApplied < server.commitIndex;
+    }
+
+    private void commit(NodeContext context, long index, boolean asLeader) {
         server.commitIndex = index;
         context.emit(new RaftEvent.CommitAdvanced(server.term(), index, server.log.termAt(index), asLeader));
         if (server.isWitness) { // A witness applies nothing, but still compacts its log.
@@ -66,8 +98,11 @@ final class LogApplier {
             compaction.onApplied(context, committed, index);
         }
         QueueLimits.onCommit(context, server, index - lastApplied);
-        while (lastApplied < index) {
-            apply(context, lastApplied + 1, Math.min(index, lastApplied + maxBatch));
+    }
+
+    void applyCommitted(NodeContext context) {
+        while (isBehind()) {
+            apply(context, lastApplied + 1, Math.min(server.commitIndex, lastApplied + maxBatch));
         }
     }
 

@@ -169,6 +169,10 @@ final class RaftNode implements Node {
 
     @Override
     public void receive(NodeContext context, int from, Message message) {
+        finishApplying(context);
+        if (message instanceof LogApplier.ApplyDue) {
+            return;
+        }
         if (message instanceof Reconfigure change && from == NodeContext.ENVIRONMENT) {
             replication.reconfigure(context, change.options(RaftOptions.class).replication());
             return;
@@ -216,6 +220,7 @@ final class RaftNode implements Node {
 
     @Override
     public void timeout(NodeContext context, Timer timer) {
+        finishApplying(context);
         if (lostLog != null && lostLog.timeout(context)) {
             return;
         }
@@ -255,8 +260,19 @@ final class RaftNode implements Node {
         StepAudit.finish(context);
     }
 
+    /** Completes the previous callback if it only announced a commit, so that no handler sees unapplied entries. */
+    private void finishApplying(NodeContext context) {
+        if (applier.isBehind()) {
+            applier.applyCommitted(context);
+            advance(context);
+        }
+    }
+
     /** Lets each component react to the state changes that a message or a timeout has caused. */
     void advance(NodeContext context) {
+        if (applier.isBehind()) {
+            return;
+        }
         membership.advance(context);
         reads.advance(context);
         adminWaiters.advance(context);

@@ -7,7 +7,9 @@ import static dev.lockstep.node.NodeAssertions.checkEqual;
 import static dev.lockstep.node.NodeAssertions.checkNot;
 import static dev.lockstep.node.NodeAssertions.checkSame;
 
+import dev.lockstep.node.HostServices;
 import dev.lockstep.node.NodeContext;
+import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.raft.Role.Leader;
 import dev.lockstep.raft.ServerMessage.AppendEntries;
 import dev.lockstep.raft.ServerMessage.Appended;
@@ -28,6 +30,11 @@ import java.util.List;
  * response of a follower that lags therefore triggers an empty message behind them.
  */
 final class Replication {
+
+    /** Announcing a commit costs the leader at most about a tenth of what applying it does. */
+    private static final int APPLY_TO_ANNOUNCE_RATIO = 10;
+
+    private static final int MESSAGES_PER_EXCHANGE = 2;
 
     private final Server server;
     private final LogApplier applier;
@@ -502,11 +509,30 @@ final class Replication {
                 "a majority stores an uncommitted entry of an earlier term");
         if (index > server.commitIndex && server.log.termAt(index) == server.term()) {
             leader.matchIndexes.committed(index);
-            applier.commitTo(context, index, true);
-            if (server.options.requests().forwarding()) {
+            boolean announcesFirst = takesLongToApply(context, leader, index);
+            if (announcesFirst) {
+                applier.commitAndApplyLater(context, index);
+            } else {
+                applier.commitTo(context, index, true);
+            }
+            if (announcesFirst || server.options.requests().forwarding()) {
                 announceCommit(context, leader);
             }
         }
+    }
+
+    /**
+     * Returns whether the followers should apply these entries while the leader does. Otherwise they apply them before they
+     * acknowledge the next batch, and the two sides take turns. That costs nothing if an operation takes no longer to apply
+     * than one message, because the leader meanwhile has the next requests to receive.
+     */
+    private boolean takesLongToApply(NodeContext context, Leader leader, long index) {
+        int exchanges = APPLY_TO_ANNOUNCE_RATIO * leader.receivers.length;
+        HostServices host = context.hostServices();
+        return exchanges > 0
+                && RuntimeFeature.COMMIT_BEFORE_APPLY.isIn(host.runtimeRevision())
+                && host.applyingOutlasts(MESSAGES_PER_EXCHANGE, 1)
+                && host.applyingOutlasts(index - server.commitIndex, exchanges);
     }
 
     /**

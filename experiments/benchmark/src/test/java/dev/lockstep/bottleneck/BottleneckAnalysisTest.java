@@ -113,11 +113,21 @@ class BottleneckAnalysisTest {
     @Tag("full")
     @Test
     void applyingOnTheMainThreadIsTheLimitAlthoughEveryCpuIsHalfIdle() {
-        Diagnosis diagnosis = diagnose(raft("costs.apply=2ms", "workload.closedLoop.outstanding=10"));
+        Diagnosis diagnosis =
+                diagnose(raft("runtimeRevision=8", "costs.apply=2ms", "workload.closedLoop.outstanding=10"));
 
         assertThat(suspects(diagnosis)).contains("applying").doesNotContain("CPU");
         assertThatTheLimitIs("applying", diagnosis);
         assertThat(tried(diagnosis, "workerThreads=true").meanGain()).isGreaterThan(0.5);
+    }
+
+    @Tag("full")
+    @Test
+    void onlyFasterApplyingRelievesReplicasThatApplyTogether() {
+        Diagnosis diagnosis = diagnose(raft("costs.apply=10ms", "workload.closedLoop.outstanding=5"));
+
+        assertThat(suspects(diagnosis)).contains("applying");
+        assertThat(tried(diagnosis, "applying twice").meanGain()).isGreaterThan(0.8);
     }
 
     @Tag("full")

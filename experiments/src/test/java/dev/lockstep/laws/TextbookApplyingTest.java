@@ -1,0 +1,89 @@
+package dev.lockstep.laws;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.metric.Metrics;
+import dev.lockstep.scenario.CheckStatus;
+import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.Scenario;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Raft's replicas apply at the same time, so a state machine that takes 1 ms per operation serves almost 1,000 per second. */
+class TextbookApplyingTest {
+
+    private static final double CAPACITY = 1_000;
+    private static final String SLOW = "protocol: raft, costs: {apply: 1ms}";
+    private static final String WRITES = "operations: {readShare: 0}";
+    private static final String SATURATING = "workload: {closedLoop: {outstanding: 20, " + WRITES + "}}";
+
+    @Tag("slow")
+    @ParameterizedTest
+    @CsvSource({"3, 0, BACKGROUND", "5, 0.01, BACKGROUND", "5, 0, BLOCKING", "9, 0, BACKGROUND"})
+    void aSaturatedClusterServesWhatOneReplicaCanApply(int nodes, double loss, String persistence) {
+        RunResult result = run("%s, %s, duration: 5s, nodes: %d, network: {loss: %s}, options: {persistence: %s}"
+                .formatted(SLOW, SATURATING, nodes, loss, persistence));
+
+        // a window can contain the responses to one more batch than was applied in it
+        assertThat(result.value(Metrics.THROUGHPUT).orElseThrow()).isBetween(0.9 * CAPACITY, 1.02 * CAPACITY);
+    }
+
+    /**
+     * Only applying may limit this load, so it starts after the election, and its clients neither retry early nor limit their
+     * requests. At 600 ms their flow control would, because it allows less queueing than a burst of slow operations causes.
+     * The operations in flight at the end do not count, so a run lasts for many times their latency.
+     */
+    @Tag("full")
+    @ParameterizedTest
+    @CsvSource({
+        "250us, 0, 25",
+        "250us, 0.01, 25",
+        "10ms, 0, 25",
+        "10ms, 0.01, 25",
+        "50ms, 0, 35",
+        "50ms, 0.01, 35",
+        "300ms, 0, 120",
+        "300ms, 0.01, 120"
+    })
+    void aLoadBelowThatIsServedAtAnyDistance(String oneWay, double loss, int stopSeconds) {
+        double rate = 0.85 * CAPACITY;
+        RunResult result = run(SLOW + ", nodes: 3, flowControl: false, options: {retryTimeout: 10s},"
+                + " duration: %ds, network: {loss: %s, topology: {mesh: {delay: %s}}},"
+                        .formatted(stopSeconds + 15, loss, oneWay)
+                + " workload: {openLoop: {start: 15s, stop: %ds, rate: %s, %s}}".formatted(stopSeconds, rate, WRITES));
+
+        assertThat(result.value(Metrics.THROUGHPUT).orElseThrow()).isBetween(0.9 * rate, CAPACITY);
+    }
+
+    @Tag("ci")
+    @Test
+    void inRevisionEightTheyApplyInTurn() {
+        RunResult result = run(SLOW + ", runtimeRevision: 8, nodes: 3, duration: 4s, " + SATURATING);
+
+        assertThat(result.fingerprint()).as("the run of 149ff8f94").isEqualTo("a99896c0f45e6a8c");
+        assertThat(result.value(Metrics.THROUGHPUT).orElseThrow()).isBetween(0.45 * CAPACITY, 0.55 * CAPACITY);
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "protocol: raft, duration: 2200ms, workload: {closedLoop: {start: 2s, outstanding: 400, " + WRITES
+                        + "}}",
+                "preset: etcd, costs: {apply: 1ms}, duration: 3s, " + SATURATING
+            })
+    void cheapApplyingAndAnApplyThreadNeedNoEarlyAnnouncement(String fields) {
+        assertThat(run(fields + ", nodes: 3, runtimeRevision: 9").fingerprint())
+                .isEqualTo(run(fields + ", nodes: 3, runtimeRevision: 8").fingerprint());
+    }
+
+    private static RunResult run(String fields) {
+        RunResult result = Runner.run(Scenario.fromYaml("{" + fields + "}"), 1);
+        assertThat(result.status()).isEqualTo(CheckStatus.PASSED);
+        return result;
+    }
+}
