@@ -146,7 +146,7 @@ files:
   flowControl: false
   costs: costs.yaml
   network: {topology: {regions: {names: [east, west], clients: [east], placement: {1: east}, csv: regions.csv, links: [{between: [east, west], rate: 100Mbps, queue: 2MiB}]}}}
-  workload: {trace: {csv: trace.csv, start: 500ms, stop: 5s, spreadOver: 1s}}
+  workload: {trace: {csv: trace.csv, start: 500ms, stop: 5s, spreadOver: 1s, speed: 2}}
   overrides:
     - {nodes: [2], disk: {fsync: 1ms}, costs: {receiveMessage: 20us}}
     - {nodes: [0], from: 2s, live: true, options: {replication: {maxBatchEntries: 64}}}

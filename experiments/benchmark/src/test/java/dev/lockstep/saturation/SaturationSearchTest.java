@@ -18,6 +18,7 @@ import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.sweep.RunFigures;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.workload.ClosedLoop;
+import dev.lockstep.workload.Trace;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -160,6 +161,10 @@ class SaturationSearchTest {
         assertThatThrownBy(() -> search(closed, 1, "succeeded>=95%"))
                 .isInstanceOf(InvalidInputException.class)
                 .hasMessageContaining("workload must be an openLoop");
+        Scenario trace = queue().toBuilder().workload(Trace.defaults()).build();
+        assertThatThrownBy(() -> search(trace, 1, "succeeded>=95%"))
+                .hasMessageContaining("--vary workload.trace.speed=")
+                .hasMessageNotContaining("closed-loop");
         Scenario ramp = ScenarioTree.of(queue())
                 .with(List.of("workload={openLoop: {rate: {ramp: {from: 1, to: 2, over: 1s}}}}"))
                 .bind();

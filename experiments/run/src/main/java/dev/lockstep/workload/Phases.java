@@ -32,10 +32,7 @@ public record Phases(List<Workload> phases) implements Workload {
             }
             if (i > 0) {
                 Workload before = phases.get(i - 1);
-                requireAfter(
-                        i,
-                        before instanceof Script script ? script.last() : before.stop(),
-                        phases.get(i).start());
+                requireAfter(i, before instanceof Script script ? script.last() : before.stop(), phases.get(i));
             }
         }
     }
@@ -81,14 +78,17 @@ public record Phases(List<Workload> phases) implements Workload {
         return phases.stream().flatMap(phase -> phase.notes(runTime).stream()).toList();
     }
 
-    private static void requireAfter(int phase, @Nullable Duration stop, Duration start) {
+    private static void requireAfter(int phase, @Nullable Duration stop, Workload next) {
         if (stop == null) {
             throw new IllegalArgumentException(
                     "phases[" + (phase - 1) + "].stop is missing, must be a time: another phase follows");
         }
-        if (start.compareTo(stop) < 0) {
-            throw new IllegalArgumentException("phases[" + phase + "].start=" + DurationText.format(start)
-                    + " must not be before the previous phase stops, " + DurationText.format(stop));
+        if (next.start().compareTo(stop) < 0) {
+            String problem = next.awaitsCluster()
+                    ? " is missing, must be a time that is not"
+                    : "=" + DurationText.format(next.start()) + " must not be";
+            throw new IllegalArgumentException("phases[" + phase + "].start" + problem
+                    + " before the previous phase stops, " + DurationText.format(stop));
         }
     }
 }

@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  * @param operations the mix that supplies the fields missing from the trace
  * @param spreadOver the resolution of coarse timestamps: operations with the same time are evenly spaced over this
  *     interval, or up to the next timestamp if that is earlier; null to invoke them at once
+ * @param speed how many times as fast as recorded the trace is replayed: 2 halves all of its times, including
+ *     {@code spreadOver}, but not {@code start} and {@code stop}; null for 1
  * @param unset internal: whether {@code start} is {@code auto}
  */
 public record Trace(
@@ -36,6 +38,7 @@ public record Trace(
         @Nullable Duration stop,
         OperationMix operations,
         @Nullable Duration spreadOver,
+        @Nullable Double speed,
         @Internal UnsetFields unset)
         implements Workload {
 
@@ -54,6 +57,7 @@ public record Trace(
                 null,
                 OperationMix.defaults(),
                 null,
+                null,
                 UnsetFields.automatic(Workloads.START));
     }
 
@@ -65,6 +69,9 @@ public record Trace(
         if (spreadOver != null) {
             Quantities.requirePositive("spreadOver", spreadOver);
         }
+        if (speed != null) {
+            Quantities.requirePositive("speed", speed);
+        }
     }
 
     /** Creates a trace that starts at the given time, whether or not the cluster serves by then. */
@@ -75,7 +82,7 @@ public record Trace(
             @Nullable Duration stop,
             OperationMix operations,
             @Nullable Duration spreadOver) {
-        this(csv, start, stop, operations, spreadOver, UnsetFields.NONE);
+        this(csv, start, stop, operations, spreadOver, null, UnsetFields.NONE);
     }
 
     /** Creates a trace whose operations are invoked exactly at their timestamps. */
@@ -85,22 +92,27 @@ public record Trace(
 
     /** Returns a copy that spaces operations with the same timestamp evenly over {@code interval}. */
     public Trace spreadingOver(Duration interval) {
-        return new Trace(csv, start, stop, operations, interval, unset);
+        return new Trace(csv, start, stop, operations, interval, speed, unset);
+    }
+
+    /** Returns a copy that is replayed {@code factor} times as fast as it was recorded. The factor must be positive. */
+    public Trace withSpeed(double factor) {
+        return new Trace(csv, start, stop, operations, spreadOver, factor, unset);
     }
 
     /** Returns a copy that starts at the given time of the run, whether or not the cluster serves by then. */
     public Trace startingAt(Duration time) {
-        return new Trace(csv, time, stop, operations, spreadOver);
+        return new Trace(csv, time, stop, operations, spreadOver, speed, UnsetFields.NONE);
     }
 
     /** Returns a copy that stops invoking operations at the given time of the run. */
     public Trace until(Duration time) {
-        return new Trace(csv, start, time, operations, spreadOver, unset);
+        return new Trace(csv, start, time, operations, spreadOver, speed, unset);
     }
 
     /** Returns a copy with the given operation mix, such as {@link Workloads#uniformKeys}. */
     public Trace withOperations(OperationMix mix) {
-        return new Trace(csv, start, stop, mix, spreadOver, unset);
+        return new Trace(csv, start, stop, mix, spreadOver, speed, unset);
     }
 
     @Internal
@@ -142,13 +154,15 @@ public record Trace(
                             ? "end of the run, duration="
                             : "stop of the workload, stop=")
                     + DurationText.format(end(runTime)) + ", but the first one is at " + DurationText.format(first)
-                    + ", with start=" + DurationText.format(start));
+                    + ", with start=" + DurationText.format(start)
+                    + (speed == null ? "" : " and speed=" + speed));
         }
     }
 
     @Override
     public List<String> notes(Duration runTime) {
         List<String> notes = new ArrayList<>(lines().notes());
+        notes.addAll(Ycsb.scanNotes(operations));
         int all = lines().rows().size();
         int simultaneous = lines().simultaneous();
         if (spreadOver == null && simultaneous > all / RARE_TIES) {
@@ -179,7 +193,8 @@ public record Trace(
     }
 
     TraceLines scheduled() {
-        return spreadOver == null ? lines() : lines().spreadOver(spreadOver.toNanos());
+        TraceLines spread = spreadOver == null ? lines() : lines().spreadOver(spreadOver.toNanos());
+        return speed == null ? spread : spread.atSpeed(speed);
     }
 
     /** Returns the parsed trace. */

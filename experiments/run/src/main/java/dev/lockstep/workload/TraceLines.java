@@ -23,6 +23,17 @@ record TraceLines(
         List<String> notes,
         @Nullable TraceRepeats repeats) {
 
+    /** Later than the end of any run, and early enough that sums of times do not overflow. */
+    private static final long NEVER_NANOS = Long.MAX_VALUE / 4;
+
+    /** Returns a copy whose times are divided by {@code speed}. */
+    TraceLines atSpeed(double speed) {
+        List<TraceRow> scaled = rows.stream()
+                .map(row -> row.at(Math.min(Math.round(row.atNanos() / speed), NEVER_NANOS)))
+                .toList();
+        return new TraceLines(scaled, hasCompareAndSet, highestClient, highestClientLine, notes, repeats);
+    }
+
     /**
      * Returns a copy in which the operations of each timestamp are evenly spaced over an interval, which ends no later
      * than the next timestamp.

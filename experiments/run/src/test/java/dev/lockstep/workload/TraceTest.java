@@ -5,9 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.metric.Metrics;
 import dev.lockstep.protocol.KeyValueOperation;
 import dev.lockstep.protocol.KeyValueOperation.Get;
 import dev.lockstep.protocol.KeyValueOperation.Put;
+import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.Scenario;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TraceTest {
 
@@ -76,6 +81,48 @@ class TraceTest {
         assertThatThrownBy(() -> trace(lines.replace(";", "\n") + "\n"))
                 .isInstanceOf(InvalidInputException.class)
                 .hasMessageContaining(message);
+    }
+
+    @Test
+    void theSpeedDividesTheTimesAfterTheyAreSpread() {
+        Trace fast = trace("at_s\n0\n0\n4\n").withSpeed(4).spreadingOver(Duration.ofSeconds(1));
+
+        assertThat(fast.rows()).extracting(TraceRow::atNanos).containsExactly(0L, 125_000_000L, 1_000_000_000L);
+        assertThat(fast.startingAt(Duration.ZERO)
+                        .until(Duration.ofSeconds(9))
+                        .withOperations(OperationMix.defaults())
+                        .rows())
+                .isEqualTo(fast.rows());
+    }
+
+    @Test
+    void aTraceAtTwiceTheSpeedRunsLikeOneWithHalfTheTimes() {
+        String yaml =
+                "{protocol: raft, nodes: 1, duration: 6s, workload: {trace: {start: 3s, csv: \"at_s\\n%s\\n\"%s}}}";
+        RunResult fast = Runner.run(Scenario.fromYaml(yaml.formatted("0\\n1\\n4", ", speed: 2")), 1);
+        RunResult halved = Runner.run(Scenario.fromYaml(yaml.formatted("0\\n0.5\\n2", "")), 1);
+
+        assertThat(fast.fingerprint()).isEqualTo(halved.fingerprint());
+        assertThat(fast.value(Metrics.THROUGHPUT).orElseThrow())
+                .isPositive()
+                .isEqualTo(halved.value(Metrics.THROUGHPUT).orElseThrow());
+    }
+
+    @ParameterizedTest
+    @ValueSource(doubles = {0.1, 1e-300})
+    void theOperationsThatALowSpeedMovesPastTheEndAreCounted(double speed) {
+        assertThat(trace(LINES).withSpeed(speed).notes(Duration.ofSeconds(5)))
+                .singleElement()
+                .asString()
+                .startsWith("2 of 3 operations of the trace are not invoked");
+    }
+
+    @ParameterizedTest
+    @ValueSource(doubles = {0, -1, Double.NaN, Double.POSITIVE_INFINITY})
+    void aSpeedMustBePositiveAndFinite(double speed) {
+        assertThatThrownBy(() -> trace(LINES).withSpeed(speed))
+                .hasMessageStartingWith("speed=")
+                .hasMessageEndingWith("must be a finite number above 0");
     }
 
     @Test

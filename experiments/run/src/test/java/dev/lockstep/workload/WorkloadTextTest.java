@@ -62,6 +62,33 @@ class WorkloadTextTest {
                 .hasMessageContaining("must be above 0 and at most 1e9 operations per second");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"openLoop: {", "closedLoop: {", "trace: {csv: \"at_s\\n0\\n\", "})
+    void onlyWorkloadENotesThatItsScansReadOneRecord(String load) {
+        OperationMix.presets().keySet().forEach(name -> {
+            Workload read = LockstepMapper.yaml().read(load + "operations: " + name + "}", Workload.class);
+            assertThat(read.notes(Duration.ofMinutes(1)))
+                    .hasSize(name.equals("YCSB_E") ? 1 : 0)
+                    .allMatch(note -> note.startsWith("each scan of YCSB_E reads one record"));
+        });
+    }
+
+    @Test
+    void workloadEKeepsItsNoteWithOtherRecords() {
+        String mix = "{readShare: 0.95, writes: {put: 0, insert: 1}, keys: {count: 50, choice: ZIPFIAN}}";
+        Workload read = LockstepMapper.yaml().read("openLoop: {operations: " + mix + "}", Workload.class);
+        assertThat(read.notes(Duration.ofMinutes(1))).singleElement().asString().contains("scan of YCSB_E");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"openLoop: {rate: 5}", "closedLoop: {}", "trace: {csv: \"at_s\\n0\\n\"}"})
+    void aPhaseWithoutAStartIsNamed(String phase) {
+        String text = "phases: [{openLoop: {stop: 6s}}, {" + phase + "}]";
+        assertThatThrownBy(() -> LockstepMapper.yaml().read(text, Workload.class))
+                .hasMessageContaining(
+                        "phases[1].start is missing, must be a time that is not before the previous phase stops, 6s");
+    }
+
     @Test
     void phasesMustFollowEachOther() {
         Workload open = new OpenLoop(

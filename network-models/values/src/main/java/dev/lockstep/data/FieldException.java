@@ -17,6 +17,8 @@ final class FieldException extends JsonMappingException {
          * The message starts with {@code name=value} or {@code name is missing}, where name is a field below the path.
          */
         FIELD,
+        /** The message starts with {@code [index]}, which selects an element of the list at the path. */
+        ELEMENT,
         /** The message is self-contained. */
         OTHER
     }

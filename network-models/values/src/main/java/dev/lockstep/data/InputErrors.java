@@ -114,6 +114,7 @@ final class InputErrors {
         return switch (kind) {
             case VALUE -> (path.isEmpty() ? "value" : path) + "=" + value + " " + message;
             case FIELD -> (path.isEmpty() ? "" : path + ".") + message;
+            case ELEMENT -> path + message;
             // A record's own message may already start with its path.
             case OTHER -> (path.isEmpty() || message.startsWith(path + ".") ? "" : path + ": ") + message;
         };

@@ -140,7 +140,13 @@ final class RecordDeserializer extends StdDeserializer<Object> {
             return type.create(Collections.singletonList(value));
         } catch (InvocationTargetException e) {
             if (e.getCause() instanceof IllegalArgumentException rejection) {
-                throw FieldException.ofText(context.getParser(), rejection);
+                String message = String.valueOf(rejection.getMessage());
+                throw message.startsWith(only.getName() + "[")
+                        ? new FieldException(
+                                context.getParser(),
+                                FieldException.Kind.ELEMENT,
+                                message.substring(only.getName().length()))
+                        : FieldException.ofText(context.getParser(), rejection);
             }
             throw new IllegalStateException(
                     "the constructor of " + handledType().getName() + " failed", e);
