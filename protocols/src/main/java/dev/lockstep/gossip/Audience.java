@@ -63,7 +63,7 @@ public final class Audience {
         return (size() - reached) / (double) size();
     }
 
-    private int size() {
+    public int size() {
         return reached + waiting.cardinality() + interrupted.cardinality();
     }
 }

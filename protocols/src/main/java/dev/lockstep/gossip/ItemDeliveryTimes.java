@@ -33,6 +33,11 @@ public abstract class ItemDeliveryTimes extends DeliveryTimes {
     }
 
     @Override
+    protected boolean itemsDieOut() {
+        return true;
+    }
+
+    @Override
     public List<Class<? extends ProtocolEvent>> interests() {
         return List.of(Delivery.class, NodeLifecycle.class);
     }

@@ -17,7 +17,7 @@ class ItemDeliveryTimesTest {
     private record Delivered(long item) implements Delivery {}
 
     @Test
-    void aMissedNodeCountsUntilItCrashes() {
+    void aLaterCrashOfAMissedNodeDoesNotRaiseTheReach() {
         for (int node = 0; node < 4; node++) {
             times.observe(node * SECOND, node, new Delivered(7));
         }
@@ -29,7 +29,17 @@ class ItemDeliveryTimesTest {
         times.observe(6 * SECOND, 4, new Delivered(7));
         assertThat(report(9))
                 .containsEntry("deliveryP99Seconds", LowerBound.when(true, 5))
-                .containsEntry("reachedShare", 1.0);
+                .containsEntry("reachedShare", 0.75);
+    }
+
+    @Test
+    void aNodeThatCrashesWhileAnItemSpreadsIsLeftOut() {
+        times.observe(0, 0, new Delivered(7));
+        times.observe(1, 4, new NodeLifecycle.Crashed(DiskFate.WIPE));
+        for (int node = 1; node < 4; node++) {
+            times.observe(node * SECOND, node, new Delivered(7));
+        }
+        assertThat(report(4)).containsEntry("reachedShare", 1.0);
     }
 
     @Test

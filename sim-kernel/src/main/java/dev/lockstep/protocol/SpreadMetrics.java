@@ -24,7 +24,8 @@ public final class SpreadMetrics {
                     "reachedShare",
                     "Fraction of the nodes that the items so far have reached, including items in flight.")
             .neutral()
-            .absentWhen(NO_ITEM);
+            .absentWhen(NO_ITEM)
+            .revised(1);
 
     /** A simulation measures this for each protocol that lists it. */
     public static final Metric TRAFFIC = Metric.number(

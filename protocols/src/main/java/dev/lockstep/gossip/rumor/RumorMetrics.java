@@ -31,11 +31,11 @@ final class RumorMetrics {
                     .higherIsBetter()
                     .absentWhen("there was no rumor")
                     .revised(2),
-            Metric.number("trafficPerNode", "Copies sent per rumor and node.")
+            Metric.number("trafficPerNode", "Copies sent per rumor and live node.")
                     .lowerIsBetter()
                     .asHeadline()
                     .absentWhen("there was no rumor")
-                    .revised(1),
+                    .revised(2),
             Metric.fraction("redundancy", "Fraction of the copies sent that informed no new node.")
                     .lowerIsBetter()
                     .absentWhen("no copy was sent")
