@@ -163,7 +163,7 @@ class SaturationSearchTest {
                 .hasMessageContaining("workload must be an openLoop");
         Scenario trace = queue().toBuilder().workload(Trace.defaults()).build();
         assertThatThrownBy(() -> search(trace, 1, "succeeded>=95%"))
-                .hasMessageContaining("--vary workload.trace.speed=")
+                .hasMessageContaining("--set workload.trace.speed=")
                 .hasMessageNotContaining("closed-loop");
         Scenario ramp = ScenarioTree.of(queue())
                 .with(List.of("workload={openLoop: {rate: {ramp: {from: 1, to: 2, over: 1s}}}}"))
