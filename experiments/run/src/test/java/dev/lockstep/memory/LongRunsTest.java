@@ -9,6 +9,7 @@ import dev.lockstep.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -23,6 +24,12 @@ class LongRunsTest {
     @ValueSource(strings = {"rumor", "broadcast"})
     void itemsAreNotKept(String protocol) {
         requireFlat("protocol: " + protocol + ", nodes: 3, duration: 150m, workload: {openLoop: {rate: 3}}");
+    }
+
+    @Tag("full")
+    @Test
+    void aLoadWithoutSuccessesLeavesLittle() {
+        requireFlat("protocol: swim, nodes: 2, duration: 12h, workload: {openLoop: {rate: 0.1}}");
     }
 
     @Tag("full")

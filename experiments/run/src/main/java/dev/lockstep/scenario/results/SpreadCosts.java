@@ -23,6 +23,9 @@ final class SpreadCosts {
     private static final long MIN_INTERVAL_NANOS = 50_000_000;
     private static final int INTERVALS_PER_ELAPSED_TIME = 10;
 
+    /** Samples before the first success are thinned out to this fraction of the elapsed time. */
+    private static final int IDLE_INTERVALS_PER_ELAPSED_TIME = 100;
+
     /** A load is long if the build-up takes at most this fraction of it. */
     private static final double MAX_BUILD_UP = 0.8;
 
@@ -46,6 +49,15 @@ final class SpreadCosts {
     }
 
     void add(long nowNanos, Counters counters) {
+        Long previousNanos = samples.lowerKey(nowNanos);
+        Long earlierNanos = previousNanos == null ? null : samples.lowerKey(previousNanos);
+        // until a request succeeds, the window is polled every second, possibly for the whole run
+        if (counters.successes == 0
+                && earlierNanos != null
+                && nowNanos - earlierNanos
+                        < (nowNanos - bounds.load().startNanos()) / IDLE_INTERVALS_PER_ELAPSED_TIME) {
+            samples.remove(previousNanos);
+        }
         samples.put(nowNanos, counters);
     }
 
