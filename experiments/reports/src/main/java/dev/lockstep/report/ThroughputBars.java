@@ -204,16 +204,20 @@ final class ThroughputBars {
 
     /** Returns the rate in the window around a second. A partial second takes at least that of the nearest whole ones. */
     private double rateAround(int second) {
-        if (whole.length == 0 || (stalled.get(second) && perSecond.get(second) == 0)) {
+        if (whole.length == 0 || isOutage(second)) {
             return perSecond.get(second);
         }
         int found = Arrays.binarySearch(whole, second);
         // the last second before a pause belongs to the load that precedes it
         int index = found >= 0 ? found : -found - (paused.get(second + 1) ? 2 : 1);
         int from = Math.max(0, Math.min(index - windowSeconds / 2, whole.length - windowSeconds));
-        double mean = mean(Arrays.stream(whole, from, from + windowSeconds));
+        double mean = mean(Arrays.stream(whole, from, from + windowSeconds).filter(other -> !isOutage(other)));
         // a blank means no success, whatever the nearest whole seconds had
         return mean == 0 ? perSecond.get(second) : Math.max(mean, (double) perSecond.get(second) / windowSeconds);
+    }
+
+    private boolean isOutage(int second) {
+        return stalled.get(second) && perSecond.get(second) == 0;
     }
 
     private double mean(IntStream seconds) {

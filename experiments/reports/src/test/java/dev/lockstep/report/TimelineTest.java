@@ -75,6 +75,15 @@ class TimelineTest {
     }
 
     @Test
+    void anOutageDoesNotLowerTheBarsBeforeIt() {
+        String bars = linesOf("duration: 24s, workload: {openLoop: {rate: 2, arrivals: CONSTANT}},"
+                        + " faults: [crash: {node: 0, at: 15s}, crash: {node: 1, at: 15s}]")
+                .get(1);
+
+        assertThat(bars).matches("  ·*█+ +");
+    }
+
+    @Test
     void aBurstOfSuccessesIsNotBlankBecauseOfALaterOutage() {
         List<String> lines = linesOf("duration: 30s, workload: {closedLoop: {outstanding: 20, thinkTime: 5s}},"
                 + " faults: [pause: {node: leader, at: 20s, lasts: 4s}]");
