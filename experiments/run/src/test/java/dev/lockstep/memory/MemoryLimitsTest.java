@@ -14,6 +14,7 @@ import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.scenario.engine.EarlyWarnings;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -84,6 +85,13 @@ class MemoryLimitsTest {
 
         assertThat(result.faults()).isNotEmpty();
         assertThat(Long.parseUnsignedLong(result.fingerprint(), 16)).isEqualTo(stepped.fingerprint());
+    }
+
+    @Test
+    void aWarningSaysThatPreloadedRecordsDoNotCount() {
+        Scenario scenario = Scenario.fromYaml("{protocol: raft, preload: {size: 40MB}, memory: {limit: 16MiB}}");
+
+        assertThat(EarlyWarnings.of(List.of(scenario))).anyMatch(warning -> warning.contains("preloaded records"));
     }
 
     private static RunResult jump(String... assignments) {

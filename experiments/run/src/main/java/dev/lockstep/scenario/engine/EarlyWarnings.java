@@ -3,6 +3,7 @@ package dev.lockstep.scenario.engine;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.SizedProtocol;
 import dev.lockstep.scenario.Protocols;
+import dev.lockstep.scenario.ReplicaSettings;
 import dev.lockstep.scenario.Scenario;
 import java.util.List;
 import java.util.Optional;
@@ -12,8 +13,8 @@ import java.util.function.Function;
 @Internal
 public final class EarlyWarnings {
 
-    private static final List<Function<Scenario, Optional<String>>> KINDS =
-            List.of(scenario -> new ClusterMemory(scenario).warning(), EarlyWarnings::ofRecovery);
+    private static final List<Function<Scenario, Optional<String>>> KINDS = List.of(
+            scenario -> new ClusterMemory(scenario).warning(), EarlyWarnings::ofRecovery, EarlyWarnings::ofPreload);
 
     private EarlyWarnings() {}
 
@@ -22,6 +23,14 @@ public final class EarlyWarnings {
         return KINDS.stream()
                 .flatMap(kind -> scenarios.stream().map(kind).flatMap(Optional::stream).findFirst().stream())
                 .toList();
+    }
+
+    private static Optional<String> ofPreload(Scenario scenario) {
+        return scenario.preload() != null
+                        && !ReplicaSettings.memoryLimits(scenario).isEmpty()
+                ? Optional.of("preloaded records count against memory.limit only once they are written:"
+                        + " subtract their size from the limit")
+                : Optional.empty();
     }
 
     private static Optional<String> ofRecovery(Scenario scenario) {
