@@ -3,6 +3,8 @@ package dev.lockstep.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.data.DurationDistribution;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -50,6 +52,7 @@ class SettingRoutesTest {
             "duration=10s",
             "deadline=2s",
             "disk.fsync=5ms",
+            "disk.fsync.logNormal.p90=1ms",
             "disk.fsync.uniform={min: 1ms, max: 2ms}",
             "costs.receiveMessage=50us",
             "options.heartbeatInterval=50ms",
@@ -70,6 +73,14 @@ class SettingRoutesTest {
     @Tag("full")
     void allPairsAgreeByEveryRoute() {
         assertAgree(pairs(), 900);
+    }
+
+    @Test
+    void oneParameterOfADefaultDistributionKeepsTheOthers() {
+        Scenario scenario = Scenario.fromYaml("{protocol: raft, disk: {fsync: {logNormal: {p90: 1ms}}}}");
+
+        assertThat(scenario.disk().fsync())
+                .isEqualTo(new DurationDistribution.LogNormal(Duration.ofNanos(100_000), Duration.ofMillis(1)));
     }
 
     private static List<Pair> pairs() {

@@ -192,10 +192,35 @@ final class RecordDeserializer extends StdDeserializer<Object> {
             if (before != null && reader instanceof RecordDeserializer records) {
                 return records.read(node, context, before);
             }
+            if (before != null && reader instanceof OneOfDeserializer && changesFieldsOf(before, node)) {
+                return readChanges(node, context, before);
+            }
             return context.readTreeAsValue(
                     component.isAnnotationPresent(Unquoted.class) ? quoted(node) : node, componentType);
         } catch (IOException e) {
             throw JsonMappingException.wrapWithPath(mentioningAuto(e, name, context), handledType(), name);
+        }
+    }
+
+    /** Returns whether a value such as {@code logNormal: {p90: 1ms}} is of the same kind as before, and has no defaults of its own. */
+    private static boolean changesFieldsOf(Object before, JsonNode value) {
+        Class<?> kind = before.getClass();
+        return kind.isRecord()
+                && value.size() == 1
+                && value.path(OneOfDeserializer.nameOf(kind)).isObject()
+                && RecordType.of(kind).defaults() == null
+                && RecordType.of(kind).components().stream()
+                        .noneMatch(field -> RecordType.isNullable(field) || field.isAnnotationPresent(Default.class));
+    }
+
+    private static Object readChanges(JsonNode value, DeserializationContext context, Object before)
+            throws IOException {
+        String kind = OneOfDeserializer.nameOf(before.getClass());
+        try {
+            return new RecordDeserializer(context.constructType(before.getClass()))
+                    .read(value.get(kind), context, before);
+        } catch (IOException e) {
+            throw JsonMappingException.wrapWithPath(e, before.getClass(), kind);
         }
     }
 
