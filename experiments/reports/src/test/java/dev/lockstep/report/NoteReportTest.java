@@ -59,7 +59,7 @@ class NoteReportTest {
                 .singleElement()
                 .asString()
                 .matches(
-                        "note: the p99 latency is the slowest of only \\d+ requests .*raise duration or workload.openLoop.rate");
+                        "note: the p99 latency is the slowest of only \\d+ requests .*throughput.*raise duration or workload.openLoop.rate");
         assertThat(few.notes().get(0).values().getMax()).isBetween(6.0, 14.0);
         assertThat(counts(load.formatted(40)).notes()).isEmpty();
     }
@@ -119,7 +119,7 @@ class NoteReportTest {
                 "protocol: raft, nodes: 1, duration: 20s, costs: {apply: 1ms}, workload: {openLoop: {start: 1s, rate: 700, operations: {readShare: 0}}}, "
                         + SLOW + " | LONG_STARTUP STARTUP_BACKLOG",
                 "protocol: raft, duration: 5s, workload: {openLoop: {stop: 2s}}, " + SLOW
-                        + " | TOO_SHORT STARTUP_IN_WINDOW",
+                        + " | TOO_SHORT STARTUP_IN_WINDOW FEW_REQUESTS",
                 "protocol: raft, duration: 9s, faults: [pause: {node: [0, 1, 2], at: 1100ms, lasts: 1s}], " + SLOW
                         + " | STARTUP_IN_WINDOW",
                 "protocol: raft, duration: 6s, window: {until: 4s}, faults: [crash: {node: follower, at: 5s}] | FAULT_OUTSIDE_WINDOW",

@@ -63,7 +63,7 @@ class RunSummaryTest {
     @Test
     void aSmallThroughputKeepsItsSignificantDigits() {
         RunResult result = run(
-                "{protocol: echo, clients: 1, duration: 1h, workload: {openLoop: {rate: 0.025, arrivals: CONSTANT}}}");
+                "{protocol: echo, clients: 1, duration: 1h, workload: {openLoop: {rate: 0.02474, arrivals: CONSTANT}}}");
 
         assertThat(summary(result)).contains("throughput   0.02474 op/s");
     }
