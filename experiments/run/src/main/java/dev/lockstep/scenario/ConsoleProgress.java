@@ -8,6 +8,7 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.node.Internal;
 import java.io.PrintStream;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -68,7 +69,7 @@ public final class ConsoleProgress implements ProgressListener, AutoCloseable {
     /** The time of the next line, since the start. */
     private long dueNanos;
 
-    private final RemainingTime remaining = new RemainingTime();
+    private final RemainingTime remaining;
     private final WorkMeter work = new WorkMeter();
     private List<Scenario> scenarios = List.of();
     private long plannedRuns;
@@ -82,10 +83,18 @@ public final class ConsoleProgress implements ProgressListener, AutoCloseable {
     }
 
     public ConsoleProgress(String task, Unit unit, PrintStream out, boolean isTerminal) {
-        this(task, unit, out, isTerminal, System::nanoTime);
+        this(task, unit, out, isTerminal, System::nanoTime, ConsoleProgress::processCpuNanos);
     }
 
-    ConsoleProgress(String task, Unit unit, PrintStream out, boolean isTerminal, LongSupplier clockNanos) {
+    ConsoleProgress(
+            String task,
+            Unit unit,
+            PrintStream out,
+            boolean isTerminal,
+            LongSupplier clockNanos,
+            LongSupplier cpuNanos) {
+        // wall-clock time has no warm-up
+        this.remaining = new RemainingTime(unit == Unit.TIME ? () -> Long.MAX_VALUE : cpuNanos);
         this.task = task;
         this.unit = unit;
         this.out = out;
@@ -93,6 +102,14 @@ public final class ConsoleProgress implements ProgressListener, AutoCloseable {
         this.clockNanos = clockNanos;
         this.startNanos = clockNanos.getAsLong();
         this.dueNanos = isTerminal ? ONE_SECOND_NANOS : MIN_INTERVAL_NANOS;
+    }
+
+    private static long processCpuNanos() {
+        return ProcessHandle.current()
+                .info()
+                .totalCpuDuration()
+                .orElse(Duration.ZERO)
+                .toNanos();
     }
 
     /** Sets the scenarios of the work, and the number of its runs, which is 0 if it is not known. */

@@ -5,13 +5,28 @@ import static dev.lockstep.node.TimeUnits.ONE_SECOND_NANOS;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /**
- * Extrapolates the remaining time from two paces: that of all work so far, and that of the second half of the time. If
- * they disagree, as after a start-up or in a burst, the estimate is the range between them.
+ * Extrapolates the remaining time from two paces: that of all work since the JVM's warm-up, and that of the second half of
+ * the time. If they disagree, as in a burst, the estimate is the range between them.
  */
 final class RemainingTime {
-    /** Before this, the pace is that of the JVM's warm-up. */
+    /**
+     * Until a JVM has used this much CPU time, it mostly loads and compiles code, and simulates up to ten times slower than
+     * later. On a busy machine, that takes much longer in elapsed time.
+     */
+    private static final long WARM_UP_CPU_NANOS = 10 * ONE_SECOND_NANOS;
+
+    /** Ends the warm-up of work that mostly waits, as for real threads or other processes. */
+    private static final long MAX_WARM_UP_NANOS = 60 * ONE_SECOND_NANOS;
+
+    /** Reading the CPU time is too slow for every poll of a simulation. */
+    private static final long CPU_INTERVAL_NANOS = ONE_SECOND_NANOS / 4;
+
+    /** A pace is measured for at least this multiple of the time that the warm-up took. */
+    private static final double MIN_MEASURED = 0.5;
+
     private static final long MIN_ELAPSED_NANOS = 5 * ONE_SECOND_NANOS;
 
     /** Estimates within this factor are shown as one. */
@@ -25,13 +40,34 @@ final class RemainingTime {
 
     private record Sample(long elapsedNanos, double fraction) {}
 
+    private static final Sample START = new Sample(0, 0);
+
+    private final LongSupplier cpuNanos;
     private final Deque<Sample> secondHalf = new ArrayDeque<>();
-    private Sample halfway = new Sample(0, 0);
-    private Sample latest = halfway;
+    private boolean isWarm;
+
+    /** The end of the warm-up, or the last time at which it had not ended. */
+    private Sample origin = START;
+
+    private Sample halfway = START;
+    private Sample latest = START;
+
+    /** Creates an estimator, given the CPU time of the process since its start. */
+    RemainingTime(LongSupplier cpuNanos) {
+        this.cpuNanos = cpuNanos;
+    }
 
     /** Records the finished fraction of the work, which is 0 if it is not known. */
     void record(long elapsedNanos, double fraction) {
         latest = new Sample(elapsedNanos, fraction);
+        if (!isWarm && elapsedNanos - origin.elapsedNanos >= CPU_INTERVAL_NANOS) {
+            isWarm = elapsedNanos >= MAX_WARM_UP_NANOS || cpuNanos.getAsLong() >= WARM_UP_CPU_NANOS;
+            origin = latest;
+            halfway = latest;
+        }
+        if (!isWarm) {
+            return;
+        }
         if (secondHalf.isEmpty() || elapsedNanos - secondHalf.getLast().elapsedNanos > SPACING * elapsedNanos) {
             secondHalf.add(latest);
         }
@@ -42,12 +78,13 @@ final class RemainingTime {
 
     /** Returns whether both paces finish all the work within a time since its start. */
     boolean endsWithin(long nanos) {
-        return latest.fraction > 0 && latest.elapsedNanos + Math.max(overallNanos(), recentNanos()) < nanos;
+        double left = hasPace() ? Math.max(overallNanos(), recentNanos()) : nanosAtPaceSince(START);
+        return latest.elapsedNanos + left < nanos;
     }
 
     /** Returns a text such as {@code about 12 min left}, or empty if there is no estimate. */
     Optional<String> text() {
-        if (latest.elapsedNanos < MIN_ELAPSED_NANOS || latest.fraction <= 0 || latest.fraction >= 1) {
+        if (!hasPace() || latest.fraction >= 1) {
             return Optional.empty();
         }
         double low = Math.min(overallNanos(), recentNanos());
@@ -58,8 +95,14 @@ final class RemainingTime {
         return Optional.of(rounded(low) + (high > STALLED * low ? " or more" : " to " + rounded(high)) + " left");
     }
 
+    private boolean hasPace() {
+        return isWarm
+                && latest.elapsedNanos >= Math.max(MIN_ELAPSED_NANOS, (1 + MIN_MEASURED) * origin.elapsedNanos)
+                && latest.fraction > origin.fraction;
+    }
+
     private double overallNanos() {
-        return nanosAtPaceSince(new Sample(0, 0));
+        return nanosAtPaceSince(origin);
     }
 
     private double recentNanos() {

@@ -20,8 +20,17 @@ class ConsoleProgressTest {
     private final PrintStream out = new PrintStream(bytes, false, UTF_8);
     private long seconds;
 
+    /** The CPU time of the process after a number of seconds. */
+    private LongUnaryOperator cpuNanos = time -> Long.MAX_VALUE;
+
     private ConsoleProgress progress(Unit unit, boolean isTerminal) {
-        return new ConsoleProgress("sweep", unit, out, isTerminal, () -> SECONDS.toNanos(seconds + 1_000));
+        return new ConsoleProgress(
+                "sweep",
+                unit,
+                out,
+                isTerminal,
+                () -> SECONDS.toNanos(seconds + 1_000),
+                () -> cpuNanos.applyAsLong(seconds));
     }
 
     private List<String> lines() {
@@ -43,6 +52,51 @@ class ConsoleProgressTest {
                 .containsExactly(
                         "lockstep: sweep, after 10 s: 10 of 1,500 runs, about 25 min left",
                         "lockstep: sweep, after 20 s: 20 of 1,500 runs, about 25 min left");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "200, 'after 10 s: 55 of 3,000 runs, about 5 min left'",
+        "50, 'after 30 s: 120 of 3,000 runs, about 5 min left'",
+        "20, 'after 79 s: 340 of 3,000 runs, about 4 min left'"
+    })
+    void theWarmUpOfTheJvmGivesNoRemainingTimeAndIsNotPartOfAnyPace(long cpuPercent, String first) {
+        cpuNanos = time -> SECONDS.toNanos(time) * cpuPercent / 100;
+        long warmSeconds = 1_000 / cpuPercent;
+
+        // one run per second at first, and then ten
+        assertThat(linesOf(80, 3_000, time -> time + 9 * Math.max(0, time - warmSeconds)))
+                .filteredOn(line -> line.endsWith("left"))
+                .startsWith("lockstep: sweep, " + first);
+    }
+
+    @Test
+    void aRunThatStallsAfterACheapStartHasNoRemainingTime() {
+        cpuNanos = SECONDS::toNanos;
+        ConsoleProgress progress = progress(Unit.VIRTUAL_TIME, false);
+        for (seconds = 1; seconds <= 30; seconds++) {
+            progress.pollAt(SECONDS.toNanos(Math.min(5, seconds)), SECONDS.toNanos(60), 0);
+        }
+
+        assertThat(lines()).hasSize(3).allMatch(line -> line.endsWith("5.0 of 60.0 s of virtual time"));
+    }
+
+    @Test
+    void workThatMostlyWaitsGetsARemainingTimeToo() {
+        cpuNanos = time -> 0;
+
+        assertThat(linesOf(100, 1_500, time -> time)).last().asString().endsWith("about 23 min left");
+    }
+
+    @Test
+    void wallClockTimeNeedsNoWarmUp() {
+        cpuNanos = time -> 0;
+        ConsoleProgress progress = progress(Unit.TIME, false);
+        for (seconds = 1; seconds <= 10; seconds++) {
+            progress.reached(SECONDS.toNanos(seconds), SECONDS.toNanos(60), 0);
+        }
+
+        assertThat(lines()).containsExactly("lockstep: sweep, after 10 s: 10.0 of 60.0 s, about 50 s left");
     }
 
     @Test
@@ -120,7 +174,7 @@ class ConsoleProgressTest {
         assertThat(lines())
                 .containsExactly(
                         "lockstep: sweep, after 10 s: 200 of 600 s of virtual time, about 20 s left",
-                        "lockstep: sweep, after 20 s: 200 of 600 s of virtual time, 40 s or more left");
+                        "lockstep: sweep, after 20 s: 200 of 600 s of virtual time, 42 s or more left");
     }
 
     @Test
@@ -170,7 +224,8 @@ class ConsoleProgressTest {
                 first.complete(line);
             }
         };
-        ConsoleProgress silent = new ConsoleProgress("tune", Unit.RUNS, waiting, false, () -> SECONDS.toNanos(seconds));
+        ConsoleProgress silent =
+                new ConsoleProgress("tune", Unit.RUNS, waiting, false, () -> SECONDS.toNanos(seconds), () -> 0);
         silent.reached(0, 0, 0);
         seconds = 10;
 
