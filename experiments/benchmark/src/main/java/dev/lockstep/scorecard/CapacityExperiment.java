@@ -2,6 +2,7 @@ package dev.lockstep.scorecard;
 
 import com.google.common.collect.Lists;
 import com.google.common.primitives.Ints;
+import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.scenario.RunCost;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
@@ -63,8 +64,17 @@ final class CapacityExperiment {
     /** The time within which the clients of a large cluster connect. */
     private static final Duration BURST = Duration.ofMillis(1);
 
-    /** Fitted to the default scorecard. */
-    private static final double SEARCH_COST = 6e5;
+    /** Searches of the built-in protocols at 5 and 100 nodes serve 30,000 to 160,000 operations. */
+    private static final double SEARCH_OPERATIONS = 6e4;
+
+    /**
+     * The replication in a search costs this multiple of the square root of one batch's cost, because dearer batches are
+     * larger and fewer. At 5, 22 and 100 nodes, PBFT takes about 0.4, 3 and 10 million round trips.
+     */
+    private static final double REPLICATION = 1e5;
+
+    /** Half of a typical peak throughput, for the seconds until a recovery. */
+    private static final double LOADED_CRASH_OPERATIONS = 4e5;
 
     private static final long FIRST_GUESS_NANOS = 1_000_000;
 
@@ -139,14 +149,24 @@ final class CapacityExperiment {
         trial.averageOverPlacements(cluster, placed -> SteadyExperiment.scale(plan, placed, cluster));
     }
 
-    /** Returns the rough {@link RunCost} of a search. Batching spares most of the work of an operation in a large cluster. */
-    static double cost(Contender contender, int nodes) {
-        return SEARCH_COST * Math.cbrt(RunCost.ofOperation(contender.scenario(), nodes));
+    /** Returns the rough {@link RunCost} of {@link #run}. */
+    static double cost(ScorecardPlan plan, Contender contender, long seed) {
+        Scenario own = contender.scenario();
+        double search = batchedCost(own, own.nodes(), SEARCH_OPERATIONS);
+        return seed == plan.seeds().at(0) ? search + batchedCost(own, own.nodes(), LOADED_CRASH_OPERATIONS) : search;
     }
 
-    /** Returns the same of {@link #scale}, as a mean over the seeds. */
-    static double scalingCost(ScorecardPlan plan, Contender contender, int nodes) {
-        return cost(contender, nodes) / 2 / plan.seeds().count();
+    /** Returns the rough {@link RunCost} of {@link #scale}. */
+    static double scalingCost(ScorecardPlan plan, Contender contender, long seed, int nodes) {
+        Scenario own = contender.scenario();
+        double operations = plan.rate() * plan.schedule().unit().toMillis() / 1e3;
+        double steady = RunCost.ofBatches(own, nodes, operations, operations);
+        return seed == plan.seeds().at(0) ? steady + batchedCost(own, nodes, SEARCH_OPERATIONS) : steady;
+    }
+
+    private static double batchedCost(Scenario own, int nodes, double operations) {
+        return RunCost.ofBatches(own, nodes, operations, 0)
+                + REPLICATION * Math.sqrt(RunCost.ofBatches(own, nodes, 0, 1));
     }
 
     private void record(Criterion criterion, List<Step> steps) {
@@ -178,7 +198,8 @@ final class CapacityExperiment {
                 break;
             }
             // far from saturation, a coarse search skips every other doubling
-            int factor = isCoarse && gain > SPAN / 2.0 && outstanding * SPAN <= max ? SPAN : 2;
+            boolean maySkip = isCoarse || (steps.size() == 1 && skipsFirstDoubling());
+            int factor = maySkip && gain > SPAN / 2.0 && outstanding * SPAN <= max ? SPAN : 2;
             outstanding *= factor;
             // Latency stays about constant while throughput scales with concurrency; at saturation, latency scales
             // instead.
@@ -188,6 +209,11 @@ final class CapacityExperiment {
         // the concurrency limit was reached, or the system stalled
         isLowerBound = !steps.isEmpty() && isStillGrowing(steps);
         return whyStopped.equals(Trial.CHECK_FAILED) ? List.of() : steps;
+    }
+
+    /** In a large cluster, a step with few operations in flight has small batches, so it costs almost as much as the peak. */
+    private boolean skipsFirstDoubling() {
+        return plan.isLarge(cluster) && RuntimeFeature.SIZED_SCORECARD_LOAD.isIn(cluster.effectiveRevision());
     }
 
     /** Returns whether the search may end. A low gain alone is not enough, because batching can cause a dip before the peak. */

@@ -56,6 +56,7 @@ final class ClientAudit implements Observer {
     private final Map<String, Write> writes = new LinkedHashMap<>();
     private final SuccessTimeline genuineSuccesses;
 
+    private int omittedClient = -1;
     private long invokedInFault;
     private long servedInFault;
     private long readsInFault;
@@ -76,6 +77,11 @@ final class ClientAudit implements Observer {
         deadline = Deadline.of(schedule.deadline());
     }
 
+    /** Leaves a client, given by its node id, out of the recovery, because its load would hide a fall in that of the others. */
+    void omitFromThroughput(int client) {
+        omittedClient = client;
+    }
+
     @Override
     public List<Class<? extends ProtocolEvent>> interests() {
         return List.of(ClientEvent.class);
@@ -85,7 +91,7 @@ final class ClientAudit implements Observer {
     public void observe(long timeNanos, int node, ProtocolEvent event) {
         if (event instanceof ClientEvent.Invoked invoked) {
             pending.put(invoked.operationId(), new Invocation(invoked.operation(), timeNanos));
-            if (timeNanos >= faultNanos) {
+            if (timeNanos >= faultNanos && node != omittedClient) {
                 firstInvokedNanos = Math.min(firstInvokedNanos, timeNanos);
             }
             invokedInFault += isCounted(timeNanos) ? 1 : 0;
@@ -97,8 +103,10 @@ final class ClientAudit implements Observer {
             if (invocation != null
                     && completed instanceof ClientEvent.Succeeded succeeded
                     && succeed(invocation, succeeded.outcome().value(), timeNanos)) {
-                genuineSuccesses.observe(timeNanos, node, event);
-                noteFirstResponse(invocation.nanos, timeNanos);
+                if (node != omittedClient) {
+                    genuineSuccesses.observe(timeNanos, node, event);
+                    noteFirstResponse(invocation.nanos, timeNanos);
+                }
                 servedInFault += isCounted(invocation.nanos) && deadline.isMet(invocation.nanos, timeNanos) ? 1 : 0;
             }
         }

@@ -49,6 +49,12 @@ public record Schedule(Duration unit) {
         return faultStart().plus(faultLength());
     }
 
+    /** Returns whether the fault is active at a time since the start of the load. */
+    boolean isInFault(double loadSeconds) {
+        Duration time = loadStart().plusMillis(Math.round(loadSeconds * 1e3));
+        return time.compareTo(faultStart()) >= 0 && time.compareTo(healed()) < 0;
+    }
+
     /** Returns how long the load continues after the fault. */
     public Duration afterFault() {
         return units(5);

@@ -79,6 +79,11 @@ final class SteadyExperiment {
                     "p99 is the slowest of about " + NumberFormats.counted(requests, "request")
                             + " per run; for more, raise workload.openLoop.rate");
         }
+        if (plan.rate() < plan.fullRate()) {
+            trial.caveat(
+                    List.of(Criterion.MESSAGES, Criterion.BYTES, Criterion.CPU),
+                    "at the lowered load, background work such as heartbeats can dominate the costs per operation");
+        }
         if (OfferedLoad.exceedsThroughput(scenario, result)
                 || metrics.getOrDefault("succeededShare", 1).doubleValue() < SUSTAINED) {
             trial.caveat(

@@ -60,6 +60,21 @@ class ClientAuditTest {
         assertThat(audit.convergenceSeconds()).isNull();
     }
 
+    @Test
+    void theReadsOfAnOmittedClientDoNotHideAnOutage() {
+        audit.omitFromThroughput(1);
+        for (int tenths = 60; tenths < 290; tenths++) {
+            double at = tenths / 10.0;
+            if (at < 9 || at >= 13) {
+                get("a", null, at);
+            } else {
+                audit.observe(nanos(at), 1, new ClientEvent.Invoked(nextId, new Get("a")));
+                audit.observe(nanos(at + 0.01), 1, new ClientEvent.Succeeded(nextId++, new Outcome(true, null)));
+            }
+        }
+        assertThat(audit.recoverySeconds()).isBetween(3.9, 4.2);
+    }
+
     private void put(String key, double from, double to) {
         succeed(new Put(key, Value.of(key)), Outcome.DONE, from, to);
     }

@@ -2,9 +2,11 @@ package dev.lockstep.scorecard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.scenario.RunCost;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.sweep.Measured;
+import dev.lockstep.sweep.SweepRun;
 import dev.lockstep.workload.Arrivals;
 import java.util.List;
 import java.util.Objects;
@@ -91,6 +93,41 @@ class ScorecardLoadTest {
                 .isZero();
     }
 
+    @ParameterizedTest
+    @Tag("full")
+    @CsvSource({"0, 5", "0, 22", "1, 5"})
+    void thePlannedWorkOfASearchIsWithinAFactorOfThreeOfItsCounts(int column, int nodes) {
+        ScorecardPlan plan = plan("nodes=" + nodes);
+        Trial trial = new Trial(plan.contenders().get(column), 2);
+        CapacityExperiment.run(plan, trial);
+
+        double roundTrips = trial.runs.stream()
+                .map(SweepRun::result)
+                .mapToDouble(run -> run.events() / 2.0
+                        + RunCost.ofBatches(
+                                trial.contender.scenario(),
+                                nodes,
+                                run.operations().succeeded(),
+                                0))
+                .sum();
+        assertThat(CapacityExperiment.cost(plan, trial.contender, 2) / roundTrips)
+                .isBetween(1 / 3.0, 3.0);
+    }
+
+    @ParameterizedTest
+    @Tag("full")
+    @CsvSource({"PACKET_LOSS, 150", "BYZANTINE_LEADER, 175"})
+    void aLightLoadBatchesItsReadBackAndAddsReadsOnlyDuringTheFault(Disruption fault, int agreements) {
+        ScorecardPlan plan = plan("nodes=22 workload.openLoop.rate=5");
+        Trial trial = new Trial(plan.contenders().get(PBFT), 1);
+        FaultExperiment.run(plan, trial, fault);
+
+        // 115 operations, a full pipeline of 16 for some 55 keys, and 28 added reads under forgery
+        assertThat(trial.lastRun().result().events() / (2 * 22 * 22)).isLessThan(agreements);
+        assertThat(trial.absent).isEmpty();
+        assertThat(value(trial, Criterion.RECOVERY.under(fault))).isZero();
+    }
+
     @Test
     @Tag("full")
     void aLargeGossipClusterShowsItsLostWritesAndStaleReads() {
@@ -103,6 +140,10 @@ class ScorecardLoadTest {
                 .singleElement()
                 .asString()
                 .contains("50 requests");
+        assertThat(steady.caveats.get(Criterion.MESSAGES))
+                .singleElement()
+                .asString()
+                .contains("background work");
         assertThat(LongStream.of(2, 3))
                 .anyMatch(seed -> measure(plan, GOSSIP, seed, Disruption.LEADER_CRASH, Criterion.LOST_WRITES) > 0);
     }

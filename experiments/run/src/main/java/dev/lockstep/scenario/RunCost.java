@@ -99,15 +99,15 @@ public final class RunCost {
     }
 
     private static double perSecond(Scenario scenario, int nodes, int groups, double rate) {
-        return PER_NODE_SECOND * nodes + rate * ofOperation(scenario, nodes / groups);
+        return PER_NODE_SECOND * nodes + ofBatches(scenario, nodes / groups, rate, rate);
     }
 
-    /** Returns the work of one unbatched operation of a scenario's protocol, in a group of this size. */
-    public static double ofOperation(Scenario scenario, int replicas) {
-        return PER_OPERATION
-                + (Protocols.named(scenario.protocol()) instanceof SizedProtocol sized
-                        ? AFFORDABLE / sized.sizing(replicas).affordableRate()
-                        : replicas);
+    /** Returns the work of operations that a scenario's protocol replicates in batches, in a group of this size. */
+    public static double ofBatches(Scenario scenario, int replicas, double operations, double batches) {
+        double perBatch = Protocols.named(scenario.protocol()) instanceof SizedProtocol sized
+                ? AFFORDABLE / sized.sizing(replicas).affordableRate()
+                : replicas;
+        return operations * PER_OPERATION + batches * perBatch;
     }
 
     private static double rate(Scenario scenario) {
