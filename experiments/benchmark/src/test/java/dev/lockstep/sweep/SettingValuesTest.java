@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.scenario.ScenarioTree;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -56,7 +57,7 @@ class SettingValuesTest {
     void aSweepOverAMisspelledSettingGetsASuggestion() {
         List<Axis> axes = List.of(new Axis("settings.election-timout", List.of("1000", "2000")));
 
-        assertThatThrownBy(() -> GridValidator.cells(ETCD, axes, List.of()))
+        assertThatThrownBy(() -> GridValidator.cells(ETCD, axes, List.of(), Stream.empty()))
                 .hasMessageContaining("did you mean election-timeout?");
     }
 }
