@@ -47,6 +47,14 @@ final class RequiredQuorums {
     }
 
     private static int count(BitSet voters, BitSet servers) {
+        // visiting a few voters allocates nothing, and many are counted faster by the word
+        if (voters.length() <= Long.SIZE) {
+            int count = 0;
+            for (int voter = voters.nextSetBit(0); voter >= 0; voter = voters.nextSetBit(voter + 1)) {
+                count += servers.get(voter) ? 1 : 0;
+            }
+            return count;
+        }
         BitSet absent = (BitSet) voters.clone();
         absent.andNot(servers);
         return voters.cardinality() - absent.cardinality();
