@@ -41,6 +41,14 @@ class LongRunsTest {
                 + " churn: {nodes: 30%, every: {exponential: {mean: 5m}}, lasts: {exponential: {mean: 10s}}}");
     }
 
+    @Tag("full")
+    @Test
+    void restartsAndViewChangesOfPbftLeaveLittle() {
+        requireFlat("protocol: pbft, nodes: 4, duration: 150m,"
+                + " workload: {openLoop: {rate: 20, operations: {keys: {count: 10}}}},"
+                + " churn: {nodes: 50%, every: {exponential: {mean: 2m}}, lasts: 5s}");
+    }
+
     private static void requireFlat(String fields) {
         Run run = Runner.prepare(Scenario.fromYaml("{" + fields + "}"), 1);
         List<Long> bytes = new ArrayList<>();

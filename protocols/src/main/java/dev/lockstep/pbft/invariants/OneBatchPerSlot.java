@@ -48,11 +48,16 @@ final class OneBatchPerSlot extends PbftInvariant {
             views[node].set(sequence, accepted.view() + 1);
             digests[node].set(sequence, digest);
         } else if (event instanceof PbftEvent.CheckpointStable stable) {
-            digests[node].discardUpTo(stable.sequence());
-            views[node].discardUpTo(stable.sequence());
-        } else {
+            discardUpTo(node, stable.sequence());
+        } else if (event instanceof PbftEvent.Recovered recovered) {
             reset(node);
+            discardUpTo(node, recovered.sequence());
         }
+    }
+
+    private void discardUpTo(int replica, long sequence) {
+        digests[replica].discardUpTo(sequence);
+        views[replica].discardUpTo(sequence);
     }
 
     private void reset(int replica) {

@@ -3,6 +3,7 @@ package dev.lockstep.pbft.invariants;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.pbft.PbftEvent;
 import dev.lockstep.pbft.PbftEvent.Chosen;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
@@ -80,6 +81,11 @@ final class OrderedByPrimary extends PbftInvariant {
     private void recordAssignment(long view, long sequence, long digest) {
         ordered.computeIfAbsent(view, unseen -> new RecentSequences<>()).put(sequence, digest);
         if (ordered.size() > MAX_VIEWS) {
+            ordered.pollFirstEntry();
+        }
+        // earlier views are retained for as many sequence numbers as the current one
+        Map.Entry<Long, RecentSequences<Long>> oldest = ordered.firstEntry();
+        if (oldest.getKey() < view && oldest.getValue().isOutdatedBy(sequence) && !faulty.wasFaulty(primary(view))) {
             ordered.pollFirstEntry();
         }
     }

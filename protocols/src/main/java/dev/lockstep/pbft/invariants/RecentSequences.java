@@ -24,6 +24,11 @@ final class RecentSequences<V> {
         return sequence >= lowest && sequence > highest - MAX_SIZE;
     }
 
+    /** Returns whether storing this sequence number would move all present ones out of the retained range. */
+    boolean isOutdatedBy(long sequence) {
+        return highest <= sequence - MAX_SIZE;
+    }
+
     @Nullable
     V get(long sequence) {
         Entry<V> entry = ring.get(slot(sequence));
