@@ -6,6 +6,7 @@ import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.Verdicts;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -29,7 +30,8 @@ class LongRunsTest {
     @Tag("full")
     @Test
     void aLoadWithoutSuccessesLeavesLittle() {
-        requireFlat("protocol: swim, nodes: 2, duration: 12h, workload: {openLoop: {rate: 0.1}}");
+        requireFlat("protocol: swim, nodes: 2, duration: 12h, workload: {openLoop: {rate: 0.1}},"
+                + " faults: [crash: {node: 1, at: 11h58m}]");
     }
 
     @Tag("full")
@@ -60,7 +62,12 @@ class LongRunsTest {
             }
         });
 
-        assertThat(result.violations()).isEmpty();
+        if (fields.contains("swim")) {
+            // it serves no requests
+            Verdicts.assertPassedExcept(result, "progress");
+        } else {
+            Verdicts.assertPassed(result);
+        }
         assertThat(bytes.get(0)).as("the traversal reaches the run's state").isGreaterThan(100_000);
         assertThat(bytes.get(1)).isLessThan(bytes.get(0) * 5 / 4 + ALLOWANCE_BYTES);
     }
