@@ -8,6 +8,9 @@ import dev.lockstep.protocol.Cluster;
  * What one client may send without evidence that the cluster can serve it. The unit is a small request. A request is
  * <i>heavy</i> if it has more than {@link #UNIT_BYTES} together with its response, and then counts in proportion to its
  * size. The size of a response is not known in advance, so the client's recent mean stands for each request.
+ *
+ * <p>A cluster's clients may always have 512 small requests in flight together, and each at least two. With heavy requests,
+ * they may have 256 KiB, and each at least one request.
  */
 public final class Allowance {
     /** At this size, replicating a request costs a 1 Gbit/s link about as much time as it costs a CPU. */

@@ -20,6 +20,11 @@ import org.jspecify.annotations.Nullable;
  * Measures latency against load, and with it the peak throughput. Closed-loop clients multiply their operations in flight from
  * run to run until throughput stops growing. Unlike a search over open-loop rates, this never builds an unbounded backlog, and a
  * run needs only a few round trips, so its cost follows the operations in flight and not the throughput.
+ *
+ * <p>A step is saturated if the last fourfold increase of the operations in flight, such as from 256 to 1,024, raised the
+ * throughput by less than 20 %. The search ends if a saturated step is within 5 % of the previous one, if three steps in a
+ * row are saturated, or if the fourfold increase lowered the throughput by 5 % or more. In a large cluster, it skips its
+ * first doubling.
  */
 final class CapacityExperiment {
 

@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * <p>After the first phase, each changed parameter returns to its original value if it hardly contributes. That is so
  * if the objective then worsens by at most a fifth of {@code --gain} (1 % by default), or by at most {@code --gain} (5
  * %) without statistical significance.
+ *
+ * <p>The first phase needs at least two parameters and 16 settings, and takes up to a third of {@code --budget}.
  */
 final class TuningSearch {
 

@@ -18,6 +18,12 @@ import java.lang.annotation.Target;
  *
  * <p>A few pilot runs with fixed seeds and no checks discover the messages, events and timers that
  * faults can name.
+ *
+ * <p>A property has far fewer runs than {@code explore}, so it samples more broadly. An option that a protocol enables with
+ * {@code KeyedDraw.rarely} or {@code mostly} has a probability of 0.1, 0.3 or 0.5, depending on the run. So does preloaded
+ * data. Raft also gets the options of the etcd presets, with small limits, and gossip protocols get overlay graphs. In half
+ * of the episodes of a Byzantine-tolerant protocol, one replica takes six behaviours in turn, each during a failover or
+ * another outage.
  */
 @Documented
 @Target({ElementType.PARAMETER, ElementType.TYPE_USE})

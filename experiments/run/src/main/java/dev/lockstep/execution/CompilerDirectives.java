@@ -21,6 +21,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Directives (JEP 165) apply to the whole JVM, so this state is static. It affects only speed, and every failure is
  * ignored.
+ *
+ * <p>The limit applies from 1 to 40 million events. The runs of a study count together, and the limit ends with the study.
+ * After a single run, it lasts until the JVM exits or starts real threads. Commands that measure real threads set no limit.
+ * In a program that simulates first, the JVM recompiles the nodes during the warm-up.
  */
 @Internal
 public final class CompilerDirectives {

@@ -4,7 +4,14 @@ import com.google.common.collect.Iterables;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Finds the waits of one group in which writes alone were down. The definition is in {@code docs/reference/availability.md}. */
+/**
+ * Finds the waits of one group in which writes alone were down.
+ *
+ * <p>A wait counts if a read was served during it, at least ten writes went unserved, and it exceeded the outage limit, or
+ * {@code outageThresholdSeconds} right after a fault. Fewer writes may just have been lost, so their wait counts only if it
+ * follows a fault and exceeds the outage limit. If interruptions overlap the wait, the rest of it must exceed the outage
+ * limit.
+ */
 final class WriteOutages {
 
     /** Fewer writes in a row may just have lost their messages. */

@@ -4,6 +4,8 @@ package dev.lockstep.statistics;
  * Detects the end of the warm-up with MSER-5, the marginal standard error rule on batches of five (White, "An effective
  * truncation heuristic for bias reduction in simulation output", Simulation 69, 1997). It truncates the prefix that
  * minimizes the standard error of the remaining mean, computed as if the batches were independent.
+ *
+ * <p>For example, if the batches average 900, 500 and 100 ms, and then stay near 2 ms, it drops three.
  */
 final class WarmUp {
 

@@ -46,6 +46,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The copy has its own static state, so it might behave differently. The first run and the first failure of each
  * shape are therefore repeated with the original classes. If the results differ, instrumentation is disabled for all
  * later runs.
+ *
+ * <p>Unlike an agent, a copy needs no JVM options.
  */
 final class CoverageRunner {
 

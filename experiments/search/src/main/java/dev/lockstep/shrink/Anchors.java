@@ -35,6 +35,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Re-times the faults and administrative actions of a capsule for changed code, by locating their anchors in new runs.
+ *
+ * <p>If another node is now the leader, the two are swapped in the fault plan. Scripted operations move with the preceding
+ * fault. Locating an anchor takes at most one more run, which ends at that event.
  */
 final class Anchors {
 

@@ -24,6 +24,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Searches for the simplest scenario that reproduces a failure, with its seed or another. An instance can shrink several
  * failures in sequence; {@link #stop} applies to the current one and all later ones.
+ *
+ * <p>If the violation names a log index or height above 16, the end of the run is tried alone with hundreds of seeds, except
+ * for whole servers and runs with administrative actions.
+ *
+ * <p>A generated workload triggers a bug in many ways, so it is replaced by a script only after faults and nodes are
+ * removed. It stays if the script keeps more than 128 operations, or more than 32 and half of the original number.
  */
 public final class Shrinker {
 

@@ -28,6 +28,9 @@ import java.util.stream.Stream;
  * </ul>
  *
  * <p>This also applies if another check has failed, because after the fix the shrunk run continues to its end.
+ *
+ * <p>So a candidate never makes a fault permanent, lengthens the longest outage or the total of faults, or removes replicas
+ * during a permanent fault. Nor does one step increase the longest timeout plus one hop by more than 5 %.
  */
 final class UserDeadlines {
 

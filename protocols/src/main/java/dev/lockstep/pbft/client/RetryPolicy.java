@@ -10,6 +10,8 @@ import dev.lockstep.flow.Allowance;
  * only if a later one has overtaken it: a correct primary orders requests as they arrive, so it was then lost or
  * censored. If no request completes for a timeout, the newest is multicast as a probe. Either the probe completes, and
  * so overtakes all others, or the backups that wait for it replace the primary.
+ *
+ * <p>With large values, a client waits up to four timeouts between probes, and only one backup relays them.
  */
 final class RetryPolicy {
 

@@ -49,6 +49,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Reads that bypass the log need no session, and use a separate {@link ClientChannel}.
  * {@link AdministrativeRequests} handles administrative actions. All three share one {@link Failover}.
+ *
+ * <p>An idle client repeats its session handshake after {@code retryTimeout}, and then backs off exponentially, with jitter.
+ * An operation shortens the wait. Attached clients with operations share the {@code searchInterval}: 10 clients repeat
+ * theirs within 500 ms, and none waits longer than a request. With large values, a client searches for the leader with a
+ * keep-alive instead of a copy of its write.
  */
 public final class RaftClient implements Node {
 

@@ -29,7 +29,12 @@ import java.util.function.ToDoubleFunction;
 import org.apache.commons.math3.stat.StatUtils;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the fits that match benchmark results equally well, and assesses them. The result depends only on the input. */
+/**
+ * Finds the fits that match benchmark results equally well, and assesses them. The result depends only on the input.
+ *
+ * <p>Several arithmetic {@link Estimates} lead to several fits. Where the points do not determine a parameter, a small
+ * penalty keeps it near its estimate. The central fit counts as the best, unless another is clearly closer to the points.
+ */
 public final class CostFitter {
 
     /** Fits are equally good if their errors differ by less than this factor plus the noise of a benchmark. */

@@ -41,6 +41,9 @@ import org.jspecify.annotations.Nullable;
  * starts when the buffer fills. The result never depends on whether or when the full checker started.
  *
  * <p>Groups have disjoint keys, so each has its own proof, which runs in its partition. The full checker is shared.
+ *
+ * <p>The proof uses the order in which Raft or PBFT executed the writes, so a mismatch proves nothing. For plug-ins, the
+ * full checker runs from the start.
  */
 @Internal
 public final class StreamedLinearizability implements Invariant, PartitionedObserver {

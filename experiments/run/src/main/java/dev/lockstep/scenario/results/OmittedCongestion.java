@@ -20,6 +20,11 @@ import org.jspecify.annotations.Nullable;
  * Decides whether the delays that a network without congestion control omits could change latency or throughput by a factor of
  * 1.5. The limits have a margin, because the delays are estimates and add up over the hops of a request.
  * docs/evidence/validation-tcp.md has the error rates.
+ *
+ * <p>A shadow window follows a link's traffic once per round trip, and estimates each message's wait for the window and for
+ * lost or late packets. The note appears if these waits add a quarter of the median to the average request, or to the time
+ * in which gossip spreads. It also appears if they add a third of the p99 to one request in 1,000, or sum to a quarter of
+ * the median in a cluster that falls behind its load.
  */
 final class OmittedCongestion {
 

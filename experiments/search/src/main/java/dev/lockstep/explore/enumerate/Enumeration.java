@@ -33,6 +33,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Plans a run without faults, every single fault, and then the rows of the covering arrays of pairs and of triples. A fault counts as
  * tried only if it had an effect.
+ *
+ * <p>Options come from 64 samples of {@code randomOptions}, which knows the safe combinations. A fault without effect in
+ * four attempts stays untried.
  */
 public final class Enumeration {
 

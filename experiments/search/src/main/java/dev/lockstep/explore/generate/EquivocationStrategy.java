@@ -30,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  * Generates runs in which as many replicas as the protocol tolerates equivocate, and the others are partitioned differently in
  * each round. The load is light, so that nearly every event belongs to a contested round. Other runs spend most of their
  * events on fault-free rounds, and most of their time without a quorum.
+ *
+ * <p>Some runs restart replicas just after a sync.
  */
 public final class EquivocationStrategy implements Strategy {
 

@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Completes a run whose fault-injection phase has been generated. It adds the load, and the phase after the healing in which the
  * protocol's liveness guarantees must hold.
+ *
+ * <p>Some runs stop the load before the healing, because new entries could rescue a stuck replica.
  */
 final class RecoveryPhase {
 

@@ -18,6 +18,8 @@ import java.util.stream.IntStream;
 /**
  * Plays the rounds of one run. A round brings an absent replica back, takes another out, and ends when writes succeed again or a
  * replica reaches a chosen I/O site. Each run uses a subset of the techniques, because one can mask the effect of another.
+ *
+ * <p>A run may also lose the quorum, read from a deposed leader, slow disks and threads, or compare the servers' data.
  */
 final class Nemesis {
     private static final int ROUNDS = 30;
