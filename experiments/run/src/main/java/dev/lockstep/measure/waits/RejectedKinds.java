@@ -20,6 +20,9 @@ import java.util.Queue;
 /**
  * Finds a kind of operation that a group never serves, and promptly fails while it serves other kinds. Overload cannot
  * explain that, because no such operation was admitted, and neither can a moderately slow node.
+ *
+ * <p>The failures must span {@code ProgressCheck.rejectionLimit}. A lone {@code slow} fault with factors up to 10 does not
+ * excuse them.
  */
 final class RejectedKinds {
 
