@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,16 +32,22 @@ record GraphLayout(List<String> headings, List<Row> rows, int source, int target
     private static final Pattern SOURCE = Pattern.compile("(node)?(source|src|from|start|origin|sender)(node)?(id)?");
     private static final Pattern TARGET =
             Pattern.compile("(node)?(target|tgt|dst|dest|destination|to|end|receiver)(node)?(id)?");
-    private static final Pattern INDEX = Pattern.compile("|unnamed0|index|id|edge|edgeid|row|no");
+    private static final Pattern INDEX = Pattern.compile("|unnamed0|index|edge|edgeid|no");
+    /** These may also head an edge's first id, as in {@code id,peer,latency} and {@code row,col,data}. */
+    private static final Pattern INDEX_OR_ID = Pattern.compile("id|row");
+
     private static final Pattern ATTRIBUTE =
             Pattern.compile("|label|name|type|weight|value|count|cost|distance|time|timestamp|date|year");
     private static final Pattern NOT_ALPHANUMERIC = Pattern.compile("[^\\p{L}\\p{N}]");
     private static final int MAX_TITLES = 20;
 
+    /** The columns that a header names as an edge's ids, or -1. */
+    private record IdColumns(int source, int target) {}
+
     /** Returns the layout in a format that the user or the file has declared. */
     static GraphLayout of(List<Row> rows, Format format) {
         Row first = rows.get(0);
-        boolean hasHeader = isHeaderOfNumbers(rows) || (column(first, SOURCE) >= 0 && column(first, TARGET) >= 0);
+        boolean hasHeader = (isHeaderOfNumbers(rows) && !recursAsId(first, rows, 0, 1)) || namesIds(first);
         return new GraphLayout(
                 hasHeader ? first.cells() : List.of(),
                 hasHeader ? rest(rows) : rows,
@@ -55,7 +62,11 @@ record GraphLayout(List<String> headings, List<Row> rows, int source, int target
         if (named != null) {
             List<Row> below =
                     rows.stream().filter(row -> row.number() > named.number()).toList();
-            return withHeader(named, below, column(named, SOURCE), column(named, TARGET));
+            IdColumns ids = idColumns(named);
+            if (named.number() > rows.get(0).number()) {
+                requireNoEdge(named, rows, ids.source, ids.target);
+            }
+            return withHeader(named, below, ids.source, ids.target);
         }
         if (rows.stream().allMatch(row -> row.cell(0).endsWith(":")) || isAdjacencyList(rows)) {
             return new GraphLayout(List.of(), rows, 0, ALL_OTHERS);
@@ -77,6 +88,7 @@ record GraphLayout(List<String> headings, List<Row> rows, int source, int target
             throw first.invalid("must name the columns of an edge's two ids source and target");
         }
         if (source == 0) {
+            requireNoEdge(first, rows, 0, 1);
             requireNoFurtherIds(rest(rows));
         }
         return withHeader(first, rest(rows), source, source + 1);
@@ -120,6 +132,22 @@ record GraphLayout(List<String> headings, List<Row> rows, int source, int target
         return new GraphLayout(header.cells(), below, source, target);
     }
 
+    private static void requireNoEdge(Row header, List<Row> rows, int source, int target) {
+        if (recursAsId(header, rows, source, target)) {
+            throw header.invalid("may be a header or an edge: begin the file with a header that names the columns"
+                    + " source and target, or set the graph's format to EDGES if it is an edge");
+        }
+    }
+
+    /** Returns whether a supposed heading of the ids is an id in another row. */
+    private static boolean recursAsId(Row header, List<Row> rows, int source, int target) {
+        List<String> headings = List.of(header.cell(source), header.cell(target));
+        return rows.stream()
+                .filter(row -> !row.cells().equals(header.cells()))
+                .flatMap(row -> Stream.of(row.cell(source), row.cell(target)))
+                .anyMatch(id -> !id.isEmpty() && headings.contains(id));
+    }
+
     /** Finds a header with a source and a target, which may follow titles, or be the last comment above the rows. */
     private static @Nullable Row namedHeader(GraphLines lines) {
         List<Row> candidates = new ArrayList<>(lines.rows().stream()
@@ -134,7 +162,7 @@ record GraphLayout(List<String> headings, List<Row> rows, int source, int target
                         lines.isDelimited() || comment.cells().stream().allMatch(GraphLayout::isHeading))
                 .forEach(candidates::add);
         return candidates.stream()
-                .filter(row -> column(row, SOURCE) >= 0 && column(row, TARGET) >= 0)
+                .filter(GraphLayout::namesIds)
                 .reduce((one, other) -> other.number() > one.number() && one.size() != lastSize(lines) ? other : one)
                 .orElse(null);
     }
@@ -144,7 +172,25 @@ record GraphLayout(List<String> headings, List<Row> rows, int source, int target
     }
 
     private static boolean isHeading(String cell) {
-        return is(cell, SOURCE) || is(cell, TARGET) || is(cell, INDEX) || is(cell, ATTRIBUTE);
+        return is(cell, SOURCE) || is(cell, TARGET) || is(cell, INDEX) || is(cell, INDEX_OR_ID) || is(cell, ATTRIBUTE);
+    }
+
+    private static boolean namesIds(Row header) {
+        return column(header, SOURCE) >= 0 && column(header, TARGET) >= 0;
+    }
+
+    /** Prefers the plain words only as a pair, and then adjacent headings: in {@code from,to,source}, the last is an attribute. */
+    private static IdColumns idColumns(Row header) {
+        IdColumns found = new IdColumns(column(header, SOURCE), column(header, TARGET));
+        if (isPlain(header.cell(found.source)) && isPlain(header.cell(found.target))) {
+            return found;
+        }
+        return IntStream.range(0, header.size())
+                .filter(i -> is(header.cell(i), SOURCE) && !isTime(header.cell(i)))
+                .filter(i -> is(header.cell(i + 1), TARGET) && !isTime(header.cell(i + 1)))
+                .mapToObj(i -> new IdColumns(i, i + 1))
+                .findFirst()
+                .orElse(found);
     }
 
     /** Returns the column with such a heading, or -1. The plain words take precedence, because start and end may be times. */
@@ -152,12 +198,15 @@ record GraphLayout(List<String> headings, List<Row> rows, int source, int target
         int found = -1;
         for (int i = 0; i < header.size(); i++) {
             String cell = header.cell(i);
-            boolean isPlain = cell.equalsIgnoreCase("source") || cell.equalsIgnoreCase("target");
-            if (is(cell, heading) && (isPlain || found < 0 || isTime(header.cell(found)))) {
+            if (is(cell, heading) && (isPlain(cell) || found < 0 || isTime(header.cell(found)))) {
                 found = i;
             }
         }
         return found > 1 && isTime(header.cell(found)) ? -1 : found;
+    }
+
+    private static boolean isPlain(String heading) {
+        return heading.equalsIgnoreCase("source") || heading.equalsIgnoreCase("target");
     }
 
     private static boolean isTime(String heading) {
@@ -255,20 +304,28 @@ record GraphLayout(List<String> headings, List<Row> rows, int source, int target
         if (isRagged && !firstIsKey && NodeLabels.value(rows.get(0).cell(0)) == rows.size() - 1) {
             throw rows.get(0)
                     .invalid(
-                            "begins a METIS file: remove this line, and begin each other line with its node's id, from 1. "
+                            "begins a METIS file: remove this line and any weights, and begin each other line with its node's id, from 1. "
                                     + GraphLines.FORMS);
         }
-        // In a list of contacts, a time comes first, and only the other two columns share values.
-        boolean firstIsApart = values(rows, 0).size() > 1
-                && Collections.disjoint(values(rows, 0), values(rows, 1))
-                && !Collections.disjoint(values(rows, 1), values(rows, 2));
-        if (isRagged || firstIsKey || firstIsApart) {
+        if (!NodeLabels.isWhole(wide.get(0).cell(1)) && isApart(rows, 1, 0)) {
+            throw wide.get(0)
+                    .invalid("may have a relation between its two ids: add a header that names every column,"
+                            + " such as 'source type target'");
+        }
+        // In a list of contacts, a time comes first.
+        if (isRagged || firstIsKey || (values(rows, 0).size() > 1 && isApart(rows, 0, 1))) {
             throw wide.get(0)
                     .invalid(
                             "may be an edge with a weight, a node with its neighbours, or an index or time and an edge:"
                                     + " set the graph's format to EDGES or ADJACENCY_LIST, or add a header that names"
                                     + " every column, such as 'index source target'");
         }
+    }
+
+    /** Returns whether the other of the first two columns shares values with the third, but none with this one. */
+    private static boolean isApart(List<Row> rows, int column, int other) {
+        return Collections.disjoint(values(rows, column), values(rows, other))
+                && !Collections.disjoint(values(rows, other), values(rows, 2));
     }
 
     private static Set<String> values(List<Row> rows, int column) {

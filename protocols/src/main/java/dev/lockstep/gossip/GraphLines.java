@@ -8,7 +8,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** Splits the text of a graph into rows of cells and comments. The table reader of scenarios is in a module that protocols cannot use. */
+/**
+ * Splits the text of a graph into rows of cells and comments. Unlike the CSV reader of scenarios, whose module protocols cannot use, it keeps
+ * the comments, which identify a format, and accepts runs of spaces and mixed separators.
+ */
 final class GraphLines {
     static final String FORMS = "The accepted forms are an edge list (also as CSV, or from SNAP or KONECT),"
             + " an adjacency list, and Matrix Market coordinates";
@@ -16,6 +19,8 @@ final class GraphLines {
     private static final String SEPARATORS = "\t;,|";
     private static final Pattern BLANK = Pattern.compile("[\\p{Zs}\ufeff\u200b&&[^ ]]");
     private static final Pattern QUOTED = Pattern.compile("\"[^\"]*\"");
+    /** A cell that begins with a quote, in a line whose pairs of quotes have been removed. */
+    private static final Pattern OPEN_QUOTE = Pattern.compile("(^|[\\s,;|])\"");
     /** A comment after the cells, or NetworkX's attributes. {@code C#} and {@code Room #2} are names. */
     private static final Pattern TAIL = Pattern.compile("\\s[#%](\\s|$)|(?<=\\d)\\s+[#%]|[\\s,;]\\{");
 
@@ -64,9 +69,13 @@ final class GraphLines {
             }
             String bare =
                     beginWithIds ? COMMENT_OR_QUOTE.matcher(line).replaceAll("").strip() : "";
-            List<String> cells = TWO_NUMBERS.matcher(bare).matches() ? List.of(ANY_SEPARATOR.split(bare)) : cells(line);
-            if (!cells.isEmpty() && !DECLARED_SEPARATOR.matcher(line.strip()).matches()) {
-                rows.add(new Row(i + 1, line, cells));
+            boolean hasNumbers = TWO_NUMBERS.matcher(bare).matches();
+            Row row = new Row(i + 1, line, hasNumbers ? List.of(ANY_SEPARATOR.split(bare)) : cells(line));
+            if (!hasNumbers && endsWithinQuotes(line)) {
+                throw row.invalid("must close its quote: remove line breaks from the cells");
+            }
+            if (row.size() > 0 && !DECLARED_SEPARATOR.matcher(line.strip()).matches()) {
+                rows.add(row);
             }
         }
         dropEmptyColumns();
@@ -90,6 +99,13 @@ final class GraphLines {
         // A quoted name may begin with #, but a spreadsheet also quotes a comment that contains its separator.
         boolean isQuoted = line.stripLeading().startsWith("\"");
         return isQuoted ? bare.startsWith("# ") || bare.startsWith("% ") : bare.startsWith("#") || bare.startsWith("%");
+    }
+
+    private static boolean endsWithinQuotes(String line) {
+        return line.contains("\"")
+                && OPEN_QUOTE
+                        .matcher(QUOTED.matcher(line.substring(0, tailOf(line))).replaceAll(""))
+                        .find();
     }
 
     /** Returns the separator that most lines have, or a space if fewer than half of them have any. */
@@ -144,8 +160,10 @@ final class GraphLines {
         boolean isQuoted = false;
         for (int i = 0; i < line.length(); i++) {
             char character = line.charAt(i);
-            if (character == '"') {
-                cell.append(!isQuoted && i > 0 && line.charAt(i - 1) == '"' ? "\"" : "");
+            boolean followsQuote = i > 0 && line.charAt(i - 1) == '"';
+            // Within a cell without quotes, a quote is an ordinary character.
+            if (character == '"' && (isQuoted || followsQuote || cell.toString().isBlank())) {
+                cell.append(!isQuoted && followsQuote ? "\"" : "");
                 isQuoted = !isQuoted;
             } else if (isQuoted || !(separator == ' ' ? Character.isWhitespace(character) : character == separator)) {
                 cell.append(character);

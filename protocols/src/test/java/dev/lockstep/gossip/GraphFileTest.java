@@ -79,6 +79,12 @@ class GraphFileTest {
             4 | % bip unweighted/1 1/1 2/2 2                        | 0-2 0-3 1-3     | bipartite
             3 | % sym positive/1 2 3/2 3 1                          | 0-1 1-2         | column 3
             3 | My overlay/Weight;From;To/0,5;0;1/1,5;2;1           | 0-1 1-2         | file: Weight
+            3 | from,to,source/0,1,2/1,2,2                          | 0-1 1-2         | file: source
+            3 | source,from,to/2,0,1/2,1,2                          | 0-1 1-2         | file: source
+            3 | start,end,from,to/0,2,0,1/0,2,1,2                   | 0-1 1-2         | file: start, end
+            3 | id,peer,latency/0,1,2/0,2,1                         | 0-1 0-2         | file: latency
+            3 | row,col,data/0,1,1/0,2,1                            | 0-1 0-2         | file: data
+            3 | from,to,cost/a,5" disk,1/b,5" disk,2                | 0-1 0-2         | file: cost
             3 | 0,1/0,2/1,2                                         | 0-1 0-2 1-2     | pandas
             3 | 0.000000000e+00 1.000000000e+00/1.0 2.0             | 0-1 1-2         |
             """, quoteCharacter = '`')
@@ -113,8 +119,13 @@ class GraphFileTest {
             source,target/a,b/source,target/b,c             | repeats the header
             Id,Label/0,a/1,b                                | source and target
             source,target/a,b/#c,b                          | comment or an edge
-            4 4/2 3/1 3/1 2 4/3                             | METIS
+            4 4/2 3/1 3/1 2 4/3                             | METIS file: remove this line and any weights
             20 1 2/20 2 3/40 1 3                            | index or time
+            id,parent,latency/1,0,2/2,0,3/3,1,2             | index source target
+            a,b,NA/b,c,3/c,a,4                              | header or an edge
+            a b/b start/start end/end c                     | header or an edge
+            from,to,note/a,b,"slow/old, cheap"/b,c,new      | line breaks
+            a pp b/a pp c/b pd c                            | source type target
             #REF!,2/1,3/2,3                                 | spreadsheet error
             1 2/2 1.000                                     | whole numbers
             """)
@@ -127,6 +138,11 @@ class GraphFileTest {
         OverlayGraph graph = graph("0 1 2/1 2 3");
         assertThat(edges(graph.withFormat(Format.EDGES), 4)).isEqualTo("0-1 1-2");
         assertThat(edges(graph.withFormat(Format.ADJACENCY_LIST), 4)).isEqualTo("0-1 0-2 1-2 1-3");
+    }
+
+    @Test
+    void theFormatKeepsAFirstEdgeThatResemblesAHeader() {
+        assertThat(edges(graph("a,b,NA/b,c,3").withFormat(Format.EDGES), 3)).isEqualTo("0-1 1-2");
     }
 
     /** Returns a tree and further edges, with duplicates, both directions and self-loops. */
