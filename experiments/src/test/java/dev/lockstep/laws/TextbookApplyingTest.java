@@ -1,6 +1,7 @@
 package dev.lockstep.laws;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dev.lockstep.metric.Metrics;
 import dev.lockstep.scenario.CheckStatus;
@@ -33,8 +34,7 @@ class TextbookApplyingTest {
 
     /**
      * Only applying may limit this load, so it starts after the election, and its clients neither retry early nor limit their
-     * requests. At 600 ms their flow control would, because it allows less queueing than a burst of slow operations causes.
-     * The operations in flight at the end do not count, so a run lasts for many times their latency.
+     * requests. The operations in flight at the end do not count, so a run lasts for many times their latency.
      */
     @Tag("full")
     @ParameterizedTest
@@ -50,12 +50,40 @@ class TextbookApplyingTest {
     })
     void aLoadBelowThatIsServedAtAnyDistance(String oneWay, double loss, int stopSeconds) {
         double rate = 0.85 * CAPACITY;
-        RunResult result = run(SLOW + ", nodes: 3, flowControl: false, options: {retryTimeout: 10s},"
-                + " duration: %ds, network: {loss: %s, topology: {mesh: {delay: %s}}},"
-                        .formatted(stopSeconds + 15, loss, oneWay)
-                + " workload: {openLoop: {start: 15s, stop: %ds, rate: %s, %s}}".formatted(stopSeconds, rate, WRITES));
 
-        assertThat(result.value(Metrics.THROUGHPUT).orElseThrow()).isBetween(0.9 * rate, CAPACITY);
+        assertThat(throughput(
+                        SLOW + ", flowControl: false, options: {retryTimeout: 10s}", oneWay, loss, rate, stopSeconds))
+                .isBetween(0.9 * rate, CAPACITY);
+    }
+
+    @Tag("full")
+    @ParameterizedTest
+    @CsvSource({
+        "250us, 0.01, 850, 25",
+        "10ms, 0.01, 850, 25",
+        "50ms, 0.01, 850, 35",
+        "125ms, 0, 850, 60",
+        "300ms, 0, 600, 60",
+        "300ms, 0.01, 450, 60"
+    })
+    void defaultClientsAreServedBelowTheLimitOfTheirFlowControl(
+            String oneWay, double loss, double rate, int stopSeconds) {
+        assertThat(throughput(SLOW, oneWay, loss, rate, stopSeconds)).isBetween(0.9 * rate, 1.05 * rate);
+    }
+
+    /**
+     * A write takes two round trips, which here exceeds the retry timeout, so flow control allows it three. A busy leader
+     * receives nothing while it applies, so the writes form bursts, about one in each of the two round trips. A burst may take the
+     * third to apply. By Little's law, that serves two thirds of the capacity: 2 * 600 writes per 1.8 s in the first case.
+     */
+    @Tag("full")
+    @ParameterizedTest
+    @CsvSource({"300ms, 1000", "400ms, 1000", "300ms, 500"})
+    void flowControlLimitsDistantClientsToTwoThirds(String oneWay, int applyMicros) {
+        double capacity = 1e6 / applyMicros;
+
+        assertThat(throughput("protocol: raft, costs: {apply: " + applyMicros + "us}", oneWay, 0, 0.85 * capacity, 120))
+                .isCloseTo(capacity * 2 / 3, withinPercentage(10));
     }
 
     @Tag("ci")
@@ -79,6 +107,14 @@ class TextbookApplyingTest {
     void cheapApplyingAndAnApplyThreadNeedNoEarlyAnnouncement(String fields) {
         assertThat(run(fields + ", nodes: 3, runtimeRevision: 9").fingerprint())
                 .isEqualTo(run(fields + ", nodes: 3, runtimeRevision: 8").fingerprint());
+    }
+
+    private static double throughput(String fields, String oneWay, double loss, double rate, int stopSeconds) {
+        RunResult result = run(fields
+                + ", nodes: 3, duration: %ds, network: {loss: %s, topology: {mesh: {delay: %s}}},"
+                        .formatted(stopSeconds + 15, loss, oneWay)
+                + " workload: {openLoop: {start: 15s, stop: %ds, rate: %s, %s}}".formatted(stopSeconds, rate, WRITES));
+        return result.value(Metrics.THROUGHPUT).orElseThrow();
     }
 
     private static RunResult run(String fields) {

@@ -12,11 +12,12 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Requires that datagram loss slows PBFT down without a cliff, from a LAN to a satellite link, even without a spare replica. On slow links,
- * the timeouts are those that the manual recommends.
+ * that needs the timeouts that the manual recommends.
  */
 @Tag("slow")
 class TextbookRepairTest {
@@ -47,6 +48,38 @@ class TextbookRepairTest {
         for (long seed : LawsTest.seeds(1, 10)) {
             assertThat(median(scenario, 40, seed)).as("seed %d", seed).isLessThan(20);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"250, 0, true", "600, 0, true", "250, 0.05, false", "600, 0.01, false"})
+    void theDefaultTimeoutsSufficeWithoutLossOrWithSpareReplicas(int roundTripMillis, double loss, boolean twoAreDown) {
+        assertThat(median(withDefaultTimeouts(roundTripMillis, loss, twoAreDown), 5, 1))
+                .isBetween(2.4 * roundTripMillis, 2.6 * roundTripMillis);
+    }
+
+    /**
+     * Five replicas need all 4 + 16 + 20 datagrams of a batch, so 33 % of the batches need a repair at 1 % loss, and 87 % at 5 %. A repair takes
+     * up to a status interval of 1 s and a round trip, so two exceed the view change timeout of 2 s.
+     */
+    @ParameterizedTest
+    @CsvSource({"250, 0.05", "600, 0.01"})
+    void repairsThatOutlastTheDefaultTimeoutChangeTheView(int roundTripMillis, double loss) {
+        assertThat(highestView(withDefaultTimeouts(roundTripMillis, loss, true)))
+                .isGreaterThan(5);
+        assertThat(highestView(twoOfSevenDown(roundTripMillis, 5, loss))).isZero();
+    }
+
+    private static long highestView(Scenario scenario) {
+        RunResult result = Runner.run(scenario, 1);
+        // progress is undecided if the run ends during a view change
+        assertThat(result.status()).isIn(CheckStatus.PASSED, CheckStatus.UNDECIDED);
+        return MetricValues.of(result).get("highestView").longValue();
+    }
+
+    private static Scenario withDefaultTimeouts(int roundTripMillis, double loss, boolean twoAreDown) {
+        return Scenario.fromYaml("{protocol: pbft, nodes: 7, duration: 60s, workload: {openLoop: {rate: 5}},"
+                + " network: {ordering: DATAGRAM, loss: %s, topology: {mesh: {delay: %dms}}}, faults: [%s]}"
+                        .formatted(loss, roundTripMillis / 2, twoAreDown ? "crash: {node: [5, 6], at: 3s}" : ""));
     }
 
     private static Scenario twoOfSevenDown(double roundTripMillis, double rate, double loss) {
