@@ -7,10 +7,11 @@ import dev.lockstep.host.Transmission;
 import dev.lockstep.node.Message;
 import dev.lockstep.protocol.Connections;
 import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +28,7 @@ final class Backpressure {
     private final Network wire;
 
     /** The streams that have buffered messages, by {@link #key}. */
-    private final Map<Long, Stream> streams = new TreeMap<>();
+    private final Map<Long, Stream> streams = new LinkedHashMap<>();
 
     /**
      * Creates empty buffers.
@@ -75,6 +76,7 @@ final class Backpressure {
         List<Stream> closed = streams.values().stream()
                 .filter(stream -> (stream.from == node && (peer < 0 || stream.to == peer))
                         || (stream.to == node && (peer < 0 || stream.from == peer)))
+                .sorted(Comparator.comparingLong(stream -> stream.key))
                 .toList();
         for (Stream stream : closed) {
             streams.remove(stream.key);
@@ -104,7 +106,7 @@ final class Backpressure {
     }
 
     private long key(Transmission transmission) {
-        long pair = (long) transmission.from() << 32 | transmission.to();
+        long pair = LinkKeys.of(transmission.from(), transmission.to());
         return pair * connections.count() + connections.indexOf(transmission.message());
     }
 
@@ -114,7 +116,7 @@ final class Backpressure {
         private final long key;
         private final int from;
         private final int to;
-        private final Queue<Buffered> buffer = new ArrayDeque<>();
+        private final Queue<Buffered> buffer = new ArrayDeque<>(1);
 
         /** The index of the next gate of the oldest message. */
         private int nextGate;

@@ -1,6 +1,8 @@
 package dev.lockstep.network;
 
+import java.util.ArrayDeque;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.PriorityQueue;
 import java.util.Queue;
 
@@ -16,7 +18,13 @@ final class Gate {
             Comparator.comparingLong(Turn::finishBytes).thenComparingLong(Turn::number);
 
     private final long queueNanos;
-    private final Queue<Turn> waiting = new PriorityQueue<>(1, ORDER);
+
+    /** The turns that arrived in order, as those of equal messages do. It always has the last turn. */
+    private final Deque<Turn> waiting = new ArrayDeque<>(1);
+
+    /** The other turns. */
+    private final Queue<Turn> overtaking = new PriorityQueue<>(1, ORDER);
+
     private long idleAtNanos;
     private long servedBytes;
     private long turns;
@@ -37,8 +45,16 @@ final class Gate {
 
     /** Resumes a stream when it is its turn and the queue has room. */
     void await(Backpressure.Stream stream, long bytes, long nowNanos) {
-        waiting.add(new Turn(servedBytes + bytes, turns++, stream));
+        Turn turn = new Turn(servedBytes + bytes, turns++, stream);
+        boolean isLast = waiting.isEmpty() || waiting.getLast().finishBytes <= turn.finishBytes;
+        (isLast ? waiting : overtaking).add(turn);
         schedule(nowNanos);
+    }
+
+    private Queue<Turn> queueOfNext() {
+        return overtaking.isEmpty() || ORDER.compare(waiting.element(), overtaking.element()) < 0
+                ? waiting
+                : overtaking;
     }
 
     private boolean hasRoom(long nowNanos) {
@@ -49,13 +65,13 @@ final class Gate {
         if (!isScheduled && !waiting.isEmpty()) {
             isScheduled = true;
             long atNanos = Math.max(nowNanos, idleAtNanos - queueNanos);
-            waiting.element().stream.act(atNanos, () -> admit(atNanos));
+            queueOfNext().element().stream.act(atNanos, () -> admit(atNanos));
         }
     }
 
     private void admit(long nowNanos) {
         while (hasRoom(nowNanos) && !waiting.isEmpty()) {
-            Turn turn = waiting.remove();
+            Turn turn = queueOfNext().remove();
             servedBytes = turn.finishBytes;
             turn.stream.resume(nowNanos);
         }

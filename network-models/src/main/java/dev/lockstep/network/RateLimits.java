@@ -4,7 +4,6 @@ import dev.lockstep.protocol.Cluster;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +24,7 @@ final class RateLimits {
     private final Map<ActiveRule, RateLimit> active = new LinkedHashMap<>();
 
     /** For each sender, the time slots in which it waited for a congested limit. Checks read it from other threads. */
-    private final Map<Integer, BitSet> congested = new TreeMap<>();
+    private final Map<Integer, BitSet> congested = new LinkedHashMap<>();
 
     /** Creates an empty set of limits, which use the header and queue sizes of the NICs. */
     RateLimits(Cluster cluster, @Nullable Bandwidth nic) {

@@ -10,6 +10,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +34,14 @@ final class Shaper {
             int to,
             boolean isStream,
             int connection,
-            @Nullable String ports) {}
+            @Nullable String ports) {
+
+        /** The default would give the n² links only 32 n hash codes. */
+        @Override
+        public int hashCode() {
+            return Long.hashCode(LinkKeys.of(from, to)) + 65_599 * (connection + Objects.hashCode(ports));
+        }
+    }
 
     /** A waiting message, with the limit in whose queue a datagram takes room, and the range of a socket's stream. */
     private record Held(

@@ -2,7 +2,6 @@ package dev.lockstep.network;
 
 import dev.lockstep.host.DropReason;
 import dev.lockstep.host.Transmission;
-import dev.lockstep.random.Mix;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +14,7 @@ final class WindowedTransport implements Transport {
     private final WindowedStream.Shared shared;
     private final Map<Long, WindowedStream> streams = new LinkedHashMap<>();
 
-    /** The streams from and to each node, by {@link #key}, so that a crash visits only those of its node. */
+    /** The streams from and to each node, by {@link LinkKeys}, so that a crash visits only those of its node. */
     private final Map<Integer, Map<Long, WindowedStream>> byNode = new LinkedHashMap<>();
 
     WindowedTransport(InOrderTransport packets, WindowedStream.Shared shared) {
@@ -25,7 +24,7 @@ final class WindowedTransport implements Transport {
 
     @Override
     public void carry(Transmission transmission, Flight flight) {
-        long key = key(flight.from(), flight.to());
+        long key = LinkKeys.of(flight.from(), flight.to());
         WindowedStream stream = streams.get(key);
         if (stream == null || stream.isClosed()) {
             stream = new WindowedStream(packets, shared, transmission);
@@ -63,7 +62,9 @@ final class WindowedTransport implements Transport {
     /** Closes the streams between a node and a peer, or all peers if it is negative. Returns whether that lost a message. */
     private boolean close(int node, int peer, DropReason inbound) {
         boolean lost = false;
-        List<Long> keys = peer < 0 ? List.copyOf(streamsOf(node).keySet()) : List.of(key(node, peer), key(peer, node));
+        List<Long> keys = peer < 0
+                ? List.copyOf(streamsOf(node).keySet())
+                : List.of(LinkKeys.of(node, peer), LinkKeys.of(peer, node));
         for (Long key : keys) {
             WindowedStream stream = streams.remove(key);
             if (stream != null) {
@@ -77,10 +78,5 @@ final class WindowedTransport implements Transport {
 
     private Map<Long, WindowedStream> streamsOf(int node) {
         return byNode.computeIfAbsent(node, first -> new LinkedHashMap<>());
-    }
-
-    /** The multiplication is a bijection that spreads the hash codes. */
-    private static long key(int from, int to) {
-        return ((long) from << 32 | to) * Mix.GOLDEN;
     }
 }
