@@ -11,17 +11,19 @@ import dev.lockstep.protocol.Cluster;
  */
 final class OneBatchPerSlot extends PbftInvariant {
 
+    private final long watermarkDistance;
     private final RecentBatches batches;
     private final SequenceTable[] digests;
     /** The view of each accepted batch, plus one so that 0 means absent. */
     private final SequenceTable[] views;
 
-    OneBatchPerSlot(Cluster cluster, RecentBatches batches) {
+    OneBatchPerSlot(Cluster cluster, long watermarkDistance, RecentBatches batches) {
         super(
                 "one-batch-in-one-place",
                 PbftEvent.Accepted.class,
                 PbftEvent.CheckpointStable.class,
                 PbftEvent.Recovered.class);
+        this.watermarkDistance = watermarkDistance;
         this.batches = batches;
         digests = new SequenceTable[cluster.replicas()];
         views = new SequenceTable[cluster.replicas()];
@@ -51,7 +53,8 @@ final class OneBatchPerSlot extends PbftInvariant {
             discardUpTo(node, stable.sequence());
         } else if (event instanceof PbftEvent.Recovered recovered) {
             reset(node);
-            discardUpTo(node, recovered.sequence());
+            // the restored checkpoint need not be stable, so the log may begin below it
+            discardUpTo(node, recovered.sequence() - watermarkDistance);
         }
     }
 

@@ -80,7 +80,7 @@ public final class PbftInvariants implements Invariant {
                 new RecoveredIsStable(checkpointAgreement),
                 new RecoveryKeepsState(quorums.faulty(), faulty),
                 new ViewChangeSafety(committed, batches),
-                new OneBatchPerSlot(cluster, batches),
+                new OneBatchPerSlot(cluster, options.log().watermarkDistance(), batches),
                 new VoteQuorums(replicas, quorums.faulty(), faulty, batches),
                 new StableCheckpointQuorum(replicas, quorums.faulty(), faulty),
                 new OrderedByPrimary(replicas, faulty, batches),

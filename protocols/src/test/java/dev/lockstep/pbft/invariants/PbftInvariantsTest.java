@@ -80,6 +80,15 @@ class PbftInvariantsTest {
     }
 
     @Test
+    void aSlotBelowARestoredCheckpointThatIsNotStableTakesOnlyOneBatch() {
+        observe(0, transferred(128));
+        observe(0, new PbftEvent.Recovered(0, 128, false));
+        observe(0, new PbftEvent.Accepted(0, 1, batch));
+
+        violates("one-batch-in-one-place", () -> observe(0, new PbftEvent.Accepted(0, 1, Batch.NULL)));
+    }
+
+    @Test
     void aGapBreaksTotalOrder() {
         commit(0, 0, 2, Batch.NULL);
 
