@@ -77,7 +77,7 @@ final class ClientAudit implements Observer {
         deadline = Deadline.of(schedule.deadline());
     }
 
-    /** Leaves a client, given by its node id, out of the recovery, because its load would hide a fall in that of the others. */
+    /** Leaves a client, given by its node id, out of the availability, because its load would hide a fall in that of the others. */
     void omitFromThroughput(int client) {
         omittedClient = client;
     }
@@ -94,7 +94,7 @@ final class ClientAudit implements Observer {
             if (timeNanos >= faultNanos && node != omittedClient) {
                 firstInvokedNanos = Math.min(firstInvokedNanos, timeNanos);
             }
-            invokedInFault += isCounted(timeNanos) ? 1 : 0;
+            invokedInFault += isCounted(timeNanos) && node != omittedClient ? 1 : 0;
             if (invoked.operation() instanceof KeyValueOperation.Put put) {
                 writes.put(put.key(), new Write(put.value()));
             }
@@ -102,11 +102,10 @@ final class ClientAudit implements Observer {
             Invocation invocation = pending.remove(completed.operationId());
             if (invocation != null
                     && completed instanceof ClientEvent.Succeeded succeeded
-                    && succeed(invocation, succeeded.outcome().value(), timeNanos)) {
-                if (node != omittedClient) {
-                    genuineSuccesses.observe(timeNanos, node, event);
-                    noteFirstResponse(invocation.nanos, timeNanos);
-                }
+                    && succeed(invocation, succeeded.outcome().value(), timeNanos)
+                    && node != omittedClient) {
+                genuineSuccesses.observe(timeNanos, node, event);
+                noteFirstResponse(invocation.nanos, timeNanos);
                 servedInFault += isCounted(invocation.nanos) && deadline.isMet(invocation.nanos, timeNanos) ? 1 : 0;
             }
         }

@@ -75,6 +75,16 @@ class ClientAuditTest {
         assertThat(audit.recoverySeconds()).isBetween(3.9, 4.2);
     }
 
+    @Test
+    void theReadsOfAnOmittedClientCountOnlyTowardsForgery() {
+        audit.omitFromThroughput(0);
+        get("a", null, 10);
+        get("a", "forged", 11);
+        audit.observe(nanos(12), 1, new ClientEvent.Invoked(nextId++, new Put("a", Value.of("a"))));
+        assertThat(audit.servedShare()).isZero();
+        assertThat(audit.forgedShare()).isEqualTo(1 / 2.0);
+    }
+
     private void put(String key, double from, double to) {
         succeed(new Put(key, Value.of(key)), Outcome.DONE, from, to);
     }
