@@ -21,6 +21,9 @@ public final class HeapWatch implements AutoCloseable {
     /** A single collection of a large heap can take longer than a window. */
     private static final int MIN_WINDOW_COLLECTIONS = 4;
 
+    /** A window of this length needs half as many collections, each of which takes about a second per gigabyte. */
+    private static final long LONG_WINDOW_MILLIS = 7_500;
+
     private static final double FULL_FRACTION = 0.75;
     private static final double PAUSED_FRACTION = 0.9;
 
@@ -85,19 +88,30 @@ public final class HeapWatch implements AutoCloseable {
                 .toArray(GarbageCollectorMXBean[]::new);
         Runtime runtime = Runtime.getRuntime();
         while (true) {
+            long pausedMillis = pausedMillis(collectors);
+            long nowMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+            if (pausedMillis != pausedMillis(collectors)) {
+                // a pause between the two clocks would count as work
+                continue;
+            }
             long collections = 0;
-            long pausedMillis = 0;
             for (GarbageCollectorMXBean collector : collectors) {
                 collections += collector.getCollectionCount();
-                pausedMillis += collector.getCollectionTime();
             }
             double used = (runtime.totalMemory() - runtime.freeMemory()) / (double) runtime.maxMemory();
-            if (detector.isThrashing(
-                    TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), used, collections, pausedMillis)) {
+            if (detector.isThrashing(nowMillis, used, collections, pausedMillis)) {
                 return;
             }
             Thread.sleep(SAMPLE_MILLIS);
         }
+    }
+
+    private static long pausedMillis(GarbageCollectorMXBean[] collectors) {
+        long millis = 0;
+        for (GarbageCollectorMXBean collector : collectors) {
+            millis += collector.getCollectionTime();
+        }
+        return millis;
     }
 
     @Override
@@ -132,7 +146,8 @@ public final class HeapWatch implements AutoCloseable {
             }
             if (isInWindow) {
                 long millis = nowMillis - startMillis;
-                if (millis < MIN_WINDOW_MILLIS || collections - startCollections < MIN_WINDOW_COLLECTIONS) {
+                int needed = millis < LONG_WINDOW_MILLIS ? MIN_WINDOW_COLLECTIONS : MIN_WINDOW_COLLECTIONS / 2;
+                if (millis < MIN_WINDOW_MILLIS || collections - startCollections < needed) {
                     return false;
                 }
                 thrashed = pausedMillis - startPausedMillis >= PAUSED_FRACTION * millis ? thrashed + 1 : 0;

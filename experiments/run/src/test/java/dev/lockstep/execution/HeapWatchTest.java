@@ -2,10 +2,20 @@ package dev.lockstep.execution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class HeapWatchTest {
+
+    @Test
+    void fourLongCollectionsInARowAreThrashing() {
+        HeapWatch.Detector detector = new HeapWatch.Detector(2);
+        for (long collections = 0; collections <= 4; collections++) {
+            assertThat(detector.isThrashing(6_000 * collections, 0.95, collections, 5_900 * collections))
+                    .isEqualTo(collections == 4);
+        }
+    }
 
     @ParameterizedTest
     @CsvSource({

@@ -1,12 +1,17 @@
 package dev.lockstep.scenario.engine;
 
 import dev.lockstep.data.DurationText;
+import dev.lockstep.execution.HeapWatch;
 import dev.lockstep.measure.OperationCounts;
+import dev.lockstep.node.CongestionControl;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.workload.KeyChoice;
 import dev.lockstep.workload.KeyOwnership;
+import dev.lockstep.workload.Keys;
 import dev.lockstep.workload.OperationMix;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -18,6 +23,9 @@ public final class HeapDemand {
 
     private static final double BYTES_PER_KEY_IN_CHECKS = 400;
     private static final double BYTES_PER_KEY_IN_REPLICA = 100;
+
+    /** All replicas share the preloaded records until they are written. */
+    private static final double BYTES_PER_PRELOADED_RECORD = 10;
 
     /** The estimates are rough, so one that reaches this fraction of the heap can explain its exhaustion. */
     private static final double MIN_FRACTION = 0.15;
@@ -38,7 +46,8 @@ public final class HeapDemand {
 
     /** Returns the cause to name if the heap runs out before the first event. */
     public String causeInSetUp() {
-        return largest(nodes(), keys(0)).text;
+        Part largest = largest(nodes(), preloaded(), keyTables());
+        return largest.bytes >= MIN_FRACTION * heapBytes ? largest.text : HeapWatch.SCENARIO_CAUSES;
     }
 
     /** Returns the cause to name if the heap runs out at this time of the run. */
@@ -47,7 +56,7 @@ public final class HeapDemand {
         Part load = new Part(
                 BYTES_PER_REQUEST * operations.pending(),
                 "the load, of which " + grouped(operations.pending()) + " requests were unanswered after " + time);
-        Part largest = largest(nodes(), keys(operations.succeeded()), load);
+        Part largest = largest(nodes(), preloaded(), keyTables(), keys(operations.succeeded()), load);
         return fault.orElse(
                 largest.bytes >= MIN_FRACTION * heapBytes
                         ? largest.text
@@ -61,9 +70,33 @@ public final class HeapDemand {
     }
 
     private Part nodes() {
+        CongestionControl control = scenario.network().congestionControl();
+        String windows = control == null || control == CongestionControl.NONE
+                ? ""
+                : ", with a window of network.congestionControl for each link in use";
         return new Part(
                 cluster.ampleBytes() / 2,
-                "the size of the cluster, nodes=" + scenario.nodes() + " and clients=" + scenario.clients());
+                "the size of the cluster, nodes=" + scenario.nodes() + " and clients=" + scenario.clients() + windows);
+    }
+
+    private Part preloaded() {
+        int records = scenario.initialRecords().count();
+        return new Part(BYTES_PER_PRELOADED_RECORD * records, "the number of preloaded records, " + grouped(records));
+    }
+
+    private Part keyTables() {
+        List<Keys> all =
+                KeyOwnership.mixes(scenario.workload()).map(OperationMix::keys).toList();
+        return new Part(
+                all.stream().mapToDouble(HeapDemand::tableBytes).sum(),
+                "the number of keys, keys.count="
+                        + all.stream().mapToInt(Keys::count).max().orElse(0));
+    }
+
+    /** A load has a reference for each key, used or not, and a skewed one also a probability. */
+    private static double tableBytes(Keys keys) {
+        boolean isSkewed = keys.choice() == KeyChoice.ZIPFIAN || keys.choice() == KeyChoice.LATEST;
+        return (double) keys.count() * (Integer.BYTES + (isSkewed ? Double.BYTES : 0));
     }
 
     private Part keys(long answered) {
@@ -79,9 +112,7 @@ public final class HeapDemand {
 
     private static double storedKeys(OperationMix mix, long answered) {
         double writes = answered * (1 - mix.readShare());
-        double existing = Boolean.TRUE.equals(mix.preloaded())
-                ? mix.keys().count()
-                : Math.min(mix.keys().count(), writes);
+        double existing = Math.min(mix.keys().count(), writes);
         return existing + (mix.writes().insert() > 0 ? writes : 0);
     }
 

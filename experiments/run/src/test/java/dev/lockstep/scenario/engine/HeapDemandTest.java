@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.measure.OperationCounts;
 import dev.lockstep.scenario.Scenario;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -24,5 +25,42 @@ class HeapDemandTest {
 
         assertThat(new HeapDemand(scenario, 100_000_000).causeAt(60_000_000_000L, operations))
                 .contains(cause);
+    }
+
+    @Test
+    void preloadedRecordsCanExhaustTheHeapInTheSetUp() {
+        assertThat(demandOf("preload: {records: 10000000}").causeInSetUp()).contains("preloaded records, 10,000,000");
+    }
+
+    @Test
+    void preloadedRecordsCountOnceForAllReplicas() {
+        HeapDemand demand = demandOf("workload: {openLoop: {operations: {preloaded: true, keys: {count: 1000000}}}}");
+
+        assertThat(demand.causeAt(1, new OperationCounts(200_100, 100, 0, 0, 200_000)))
+                .startsWith("the load");
+    }
+
+    @Test
+    void congestionWindowsAreNamedWithTheNodes() {
+        assertThat(demandOf("nodes: 2000, network: {congestionControl: CUBIC}").causeInSetUp())
+                .contains("congestionControl");
+        assertThat(demandOf("nodes: 2000, network: {congestionControl: NONE}").causeInSetUp())
+                .endsWith("clients=5");
+    }
+
+    @Test
+    void keysTakeMemoryBeforeTheyAreWritten() {
+        HeapDemand demand = demandOf("workload: {openLoop: {operations: {keys: {count: 10000000, choice: ZIPFIAN}}}}");
+
+        assertThat(demand.causeInSetUp()).contains("keys.count=10000000");
+    }
+
+    @Test
+    void aSmallClusterIsNotBlamedForTheSetUp() {
+        assertThat(demandOf("nodes: 5").causeInSetUp()).doesNotContain("nodes=5");
+    }
+
+    private static HeapDemand demandOf(String fields) {
+        return new HeapDemand(Scenario.fromYaml("{protocol: raft, " + fields + "}"), 100_000_000);
     }
 }
