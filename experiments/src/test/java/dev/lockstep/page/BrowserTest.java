@@ -250,7 +250,9 @@ class BrowserTest {
             assertThat(Files.readString(svg))
                     .contains("viewBox=\"0 0 640 ", "<path")
                     .containsPattern("<rect[^>]*fill=\"#ffffff\"")
-                    .doesNotContain("#e4e8ee", "#9aa5b3", "#14181d");
+                    .doesNotContain("#e4e8ee", "#9aa5b3", "#14181d")
+                    .as("the colours of SVG 1.1")
+                    .doesNotContain("transparent", "rgba(");
         }
         assertThat(reader.complaints()).isEmpty();
     }

@@ -73,6 +73,10 @@ function svgText(chart, shown) {
     const svg = place.querySelector("svg").cloneNode(true);
     svg.removeAttribute("style");
     svg.setAttribute("viewBox", `0 0 ${size.width} ${size.height}`);
+    // SVG 1.1 lacks this colour, and Inkscape draws it black
+    for (const paint of ["fill", "stroke"]) {
+      svg.querySelectorAll(`[${paint}="transparent"]`).forEach((shape) => shape.setAttribute(paint, "none"));
+    }
     svg.prepend(Object.assign(document.createElementNS(svg.namespaceURI, "title"), { textContent: chart.title }));
     // XML cannot represent these characters, even escaped
     return new XMLSerializer().serializeToString(svg).replace(/[\x00-\x08\x0b\x0c\x0e-\x1f\ufffe\uffff]/g, " ") + "\n";
