@@ -18,6 +18,9 @@ final class ModelSamples {
     private static final int LOSS_SAMPLES = 10_000;
     private static final int TAIL_SAMPLES = 1_000;
 
+    /** A small message: as with a bandwidth, the cost of large ones does not make a limit more lenient. */
+    private static final int MESSAGE_BYTES = 100;
+
     /** Each node gets its part of this many links, and at least one. So up to 16 nodes get all of theirs. */
     private static final int LINKS = 256;
 
@@ -94,7 +97,8 @@ final class ModelSamples {
     private double usualNanos(int from, int to, long seed, int samples) {
         return UsualDelay.ofSamples(samples, i -> {
             long atNanos = (long) (i * GOLDEN_RATIO % 1 * (double) untilNanos);
-            return (double) delayNanos(new Link(cluster, seed, from, to, atNanos, Mix.mix(ModelStage.RANDOM, i)));
+            return (double) delayNanos(
+                    new Link(cluster, seed, from, to, atNanos, MESSAGE_BYTES, Mix.mix(ModelStage.RANDOM, i)));
         });
     }
 
@@ -120,7 +124,7 @@ final class ModelSamples {
             int to = (from + 1 + (int) Draws.below(Mix.mix(bits, 2), nodes - 1)) % nodes;
             // clients do not send to each other
             to = cluster.isClient(from) ? to % cluster.replicas() : to;
-            return new Link(cluster, i, from, to, Draws.below(Mix.mix(bits, 3), untilNanos), bits);
+            return new Link(cluster, i, from, to, Draws.below(Mix.mix(bits, 3), untilNanos), MESSAGE_BYTES, bits);
         });
     }
 

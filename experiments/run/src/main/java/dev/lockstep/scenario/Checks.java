@@ -1,13 +1,12 @@
 package dev.lockstep.scenario;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.data.Automatic;
 import dev.lockstep.data.DurationText;
-import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.Quantities;
 import dev.lockstep.data.RecordCopy;
 import dev.lockstep.data.UnsetFields;
+import dev.lockstep.data.UserClasses;
 import dev.lockstep.host.NodeFailures;
 import dev.lockstep.node.Internal;
 import java.time.Duration;
@@ -277,8 +276,7 @@ public record Checks(
 
     /** Returns a copy that also checks an invariant of the user's, whose constructor takes this record. */
     public Checks withInvariant(Class<? extends Invariant> type, Record settings) {
-        return with(new CustomInvariant(
-                type.getName(), (ObjectNode) LockstepMapper.settings().toTree(settings)));
+        return with(new CustomInvariant(type.getName(), UserClasses.settingsOf(settings)));
     }
 
     private Checks with(CustomInvariant added) {

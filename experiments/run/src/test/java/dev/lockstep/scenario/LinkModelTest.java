@@ -74,6 +74,19 @@ class LinkModelTest {
         }
     }
 
+    /** Takes 1 us for each byte, and loses what is larger than a limit. */
+    record BySize(int maxBytes, Duration maxDelay, double maxLoss) implements LinkModel {
+        @Override
+        public long delayNanos(Link link) {
+            return 1_000L * link.sizeBytes();
+        }
+
+        @Override
+        public double loss(Link link) {
+            return link.sizeBytes() > maxBytes ? maxLoss : 0;
+        }
+    }
+
     private static Scenario scenario(String changes) {
         return ScenarioTree.parse(
                         "{protocol: raft, nodes: 4, clients: 2, duration: 8s, workload: {openLoop: {rate: 40}}}")
@@ -103,6 +116,31 @@ class LinkModelTest {
                 1);
         assertThat(modeled.fingerprint()).isEqualTo(mesh.fingerprint());
         assertThat(MetricValues.of(modeled)).isEqualTo(MetricValues.of(mesh));
+    }
+
+    private static String writesOf(String size) {
+        return "nodes=3; workload.openLoop={rate: 2, arrivals: CONSTANT, operations: {readShare: 0, valueSize: " + size
+                + "}}";
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"IN_ORDER", "DATAGRAM"})
+    void aValuePaysForItsSizeOnTheWayToTheLeaderAndToAFollower(String ordering) {
+        LinkModel model = new BySize(0, Duration.ofSeconds(1), 0);
+        Scenario scenario = with(model, writesOf("50kB") + "; network.ordering=" + ordering);
+
+        assertThat(value(scenario, 1, "latencyP50Millis")).isBetween(100.0, 104.0);
+        Verdicts.assertPassed(Runner.run(scenario, 1));
+    }
+
+    @Test
+    void aRetransmissionHasTheSizeOfItsMessageOrPacket() {
+        LinkModel model = new BySize(1_448, Duration.ofSeconds(1), 1);
+
+        RunResult messages = Runner.run(with(model, writesOf("5kB")), 1);
+        assertThat(messages.operations().succeeded()).isZero();
+        assertThat(messages.status()).isNotEqualTo(CheckStatus.PASSED);
+        Verdicts.assertPassed(Runner.run(with(model, writesOf("5kB") + "; network.congestionControl=CUBIC"), 1));
     }
 
     @Test

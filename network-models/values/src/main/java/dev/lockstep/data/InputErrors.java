@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -91,8 +92,10 @@ final class InputErrors {
                     + Arrays.stream(type.getEnumConstants())
                             .map(constant -> ((Enum<?>) constant).name())
                             .collect(Collectors.joining(", "));
-        } else if (Collection.class.isAssignableFrom(type)) {
+        } else if (Collection.class.isAssignableFrom(type) || type.isArray()) {
             return "must be a list";
+        } else if (Map.class.isAssignableFrom(type)) {
+            return "must be an object of keys and values";
         } else if (ValueModule.isOneOf(type)) {
             return "must be an object with exactly one of these fields: "
                     + String.join(", ", OneOfDeserializer.names(type));

@@ -27,7 +27,7 @@ final class RecordSerializer extends StdSerializer<Object> {
         this.type = RecordType.of(type);
         this.names = this.type.names().stream().map(SerializedString::new).toArray(SerializedString[]::new);
         this.isShorthand = type.isAnnotationPresent(Shorthand.class);
-        this.isNamed = ValueModule.familyOf(type) != null && !ValueModule.isNameless(type);
+        this.isNamed = ValueModule.isNamed(type);
     }
 
     @Override

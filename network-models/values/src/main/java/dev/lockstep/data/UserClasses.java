@@ -1,5 +1,6 @@
 package dev.lockstep.data;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.node.Internal;
@@ -125,7 +126,41 @@ public final class UserClasses {
             return LockstepMapper.settings()
                     .bind(settings == null ? JsonNodeFactory.instance.objectNode() : settings, type);
         } catch (InvalidInputException e) {
-            throw new IllegalArgumentException("settings." + e.getMessage(), e);
+            IllegalArgumentException failure = new IllegalArgumentException("settings." + e.getMessage(), e);
+            throw SettingTypes.isCause(e) ? SettingTypes.explain(type, failure) : failure;
+        }
+    }
+
+    /**
+     * Returns the settings from which {@link #bind} creates a record again.
+     *
+     * @throws IllegalArgumentException if a component cannot be written or read
+     */
+    public static ObjectNode settingsOf(Record record) {
+        ObjectNode settings = components(record.getClass(), toTree(record));
+        try {
+            bind(record.getClass(), settings);
+        } catch (IllegalArgumentException e) {
+            throw SettingTypes.explain(record.getClass(), e);
+        }
+        return settings;
+    }
+
+    /** Returns the components in the tree of a record. The field {@code type} names it, so the name in a sealed interface is dropped. */
+    public static ObjectNode components(Class<?> record, JsonNode tree) {
+        return (ObjectNode) (ValueModule.isNamed(record) ? tree.elements().next() : tree);
+    }
+
+    /**
+     * Converts a user's value to a tree.
+     *
+     * @throws IllegalArgumentException if a component cannot be written
+     */
+    public static JsonNode toTree(Object value) {
+        try {
+            return LockstepMapper.settings().toTree(value);
+        } catch (IllegalArgumentException e) {
+            throw SettingTypes.explain(value.getClass(), e);
         }
     }
 }

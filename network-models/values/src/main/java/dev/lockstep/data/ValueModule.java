@@ -70,6 +70,11 @@ final class ValueModule extends SimpleModule {
         return records;
     }
 
+    /** Returns whether a record is serialized inside an object whose only field has its name. */
+    static boolean isNamed(Class<?> type) {
+        return isPlainRecord(type) && familyOf(type) != null && !isNameless(type);
+    }
+
     /** Returns whether a record is serialized without its name. */
     static boolean isNameless(Class<?> type) {
         Shorthand shorthand = type.getAnnotation(Shorthand.class);

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.TextLimits;
+import dev.lockstep.data.UserClasses;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Collection;
@@ -53,7 +54,7 @@ public record FieldAssignment(List<String> path, JsonNode value, String text) {
                 || value instanceof Collection<?>
                 || value instanceof Map<?, ?>
                 || (value != null && value.getClass().isArray())) {
-            JsonNode tree = LockstepMapper.settings().toTree(value);
+            JsonNode tree = UserClasses.toTree(value);
             return tree.isValueNode() ? tree.asText() : LockstepMapper.json().write(tree);
         }
         return String.valueOf(value);
