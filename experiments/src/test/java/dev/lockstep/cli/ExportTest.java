@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ExportTest {
     private static final String SCENARIO =
             "{name: small, protocol: raft, nodes: 3, duration: 5s, workload: {openLoop: {rate: 50}}}";
-    private static final List<String> KINDS = List.of("timeline", "requests", "traffic", "messages");
+    private static final List<String> KINDS = List.of("timeline", "requests", "traffic", "messages", "utilization");
     private static final String SWEEP = "sweep ~s.yaml --set nodes=3,5 --seeds 1..3";
 
     static final Metric ALL = Signal.of(Request.class).sum("all");
@@ -247,6 +247,7 @@ class ExportTest {
             sweep ~s.yaml --set nodes=3,5 --seeds 1..101 --export timeline=~t.csv --every 1ms | rows=1,010,000
             run ~s.yaml --export timeline=~t.csv --every 0s | must be positive
             run ~s.yaml --export traffic=~t.csv --every 1s | requires --export timeline
+            real ~s.yaml --export utilization=~t.csv | requires a simulation
             real ~s.yaml --export traffic=~t.csv | requires a simulation
             compare raft pbft --export timeline=~t.csv | a scorecard
             compare --stored ~a ~b --every 1s | --stored

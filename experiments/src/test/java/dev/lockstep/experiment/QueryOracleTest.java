@@ -1,12 +1,16 @@
 package dev.lockstep.experiment;
 
 import static dev.lockstep.metric.Metrics.BYTES;
+import static dev.lockstep.metric.Metrics.CPU_UTILIZATION;
+import static dev.lockstep.metric.Metrics.DISK_BYTES;
+import static dev.lockstep.metric.Metrics.DISK_UTILIZATION;
 import static dev.lockstep.metric.Metrics.FAILED;
 import static dev.lockstep.metric.Metrics.LATENCY_MAX;
 import static dev.lockstep.metric.Metrics.LATENCY_MEAN;
 import static dev.lockstep.metric.Metrics.LATENCY_P50;
 import static dev.lockstep.metric.Metrics.LATENCY_P99;
 import static dev.lockstep.metric.Metrics.MESSAGES;
+import static dev.lockstep.metric.Metrics.NIC_UTILIZATION;
 import static dev.lockstep.metric.Metrics.OFFERED;
 import static dev.lockstep.metric.Metrics.SUCCESS_RATIO;
 import static dev.lockstep.metric.Metrics.THROUGHPUT;
@@ -23,6 +27,7 @@ import dev.lockstep.metric.Sent;
 import dev.lockstep.metric.Signal;
 import dev.lockstep.metric.Split;
 import dev.lockstep.protocol.ClientEvent;
+import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.report.RecordedRuns;
 import dev.lockstep.scenario.ProgressListener;
@@ -58,6 +63,8 @@ class QueryOracleTest {
     private static final List<Metric> BUILT_IN = List.of(
             THROUGHPUT, FAILED, SUCCESS_RATIO, LATENCY_P50, LATENCY_P99, LATENCY_MEAN, LATENCY_MAX, MESSAGES, BYTES);
     private static final List<Metric> ADDITIVE = List.of(THROUGHPUT, OFFERED, MESSAGES, BYTES, SUCCESSES, INVOCATIONS);
+
+    private static final List<Metric> USAGE = List.of(CPU_UTILIZATION, NIC_UTILIZATION, DISK_UTILIZATION, DISK_BYTES);
 
     private static final Signal<Request> MILLIS =
             Signal.of(Request.class, Request::millis).in(Metric.Unit.MILLIS);
@@ -165,6 +172,79 @@ class QueryOracleTest {
         assertThat(table.column(p99)[0]).isGreaterThan(800).isCloseTo(table.column(LATENCY_P99)[0], within(3.0));
         assertThat(table.column(fast)[0]).isBetween(0.7, 0.9);
         assertThatThrownBy(result::assertPassed).hasMessageContaining("ownP99");
+    }
+
+    @Tag("ci")
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void utilizationAddsUpAndStaysWithinCapacity(long seed) {
+        SplittableRandom random = new SplittableRandom(seed);
+        String yaml = withHardware(generated(random), random);
+        Scenario scenario = ScenarioTree.parse(yaml).bind();
+        RecordedRuns window = new RecordedRuns(Split.NONE, USAGE);
+        RecordedRuns whole =
+                new RecordedRuns(Split.NONE.every(scenario.duration()).byNode(), USAGE);
+        RecordedRuns periods = new RecordedRuns(Split.NONE.every(ofMillis(7)), USAGE);
+        RecordedRuns parts = new RecordedRuns(Split.NONE.every(ofMillis(7)).byNode(), USAGE);
+
+        RunResult plain = Runner.run(scenario, seed);
+        RunResult recorded = record(Runner.prepare(scenario, seed), List.of(window, whole, periods, parts));
+
+        assertThat(recorded.fingerprint()).isEqualTo(plain.fingerprint());
+        for (Metric metric : USAGE) {
+            assertThat(window.column(metric)[0])
+                    .as("%s of%n%s", metric, yaml)
+                    .isCloseTo(expected(plain, metric), within(1e-6));
+        }
+        assertThat(sum(parts, DISK_BYTES)).isEqualTo(sum(periods, DISK_BYTES)).isEqualTo(expected(plain, DISK_BYTES));
+        assertThat(integral(parts, DISK_UTILIZATION))
+                .as(yaml)
+                .isCloseTo(integral(whole, DISK_UTILIZATION), within(1e-6));
+        // the busier direction and the busiest thread can change between periods
+        double nic = integral(whole, NIC_UTILIZATION);
+        assertThat(integral(parts, NIC_UTILIZATION)).as(yaml).isBetween(nic - 1e-6, 2 * nic + 1e-6);
+        assertPartsOfMachines(scenario.cluster(), parts, periods, NIC_UTILIZATION, yaml);
+        assertPartsOfMachines(scenario.cluster(), parts, periods, DISK_UTILIZATION, yaml);
+        if (!yaml.contains("workerThreads")) {
+            assertThat(integral(parts, CPU_UTILIZATION))
+                    .as(yaml)
+                    .isCloseTo(integral(whole, CPU_UTILIZATION), within(1e-6));
+            assertPartsOfMachines(scenario.cluster(), parts, periods, CPU_UTILIZATION, yaml);
+        }
+    }
+
+    private static void assertPartsOfMachines(
+            Cluster cluster, RecordedRuns parts, RecordedRuns periods, Metric metric, String yaml) {
+        double[] replicas = parts.column(metric);
+        double[] busiest = periods.column(metric);
+        for (int period = 0; period < busiest.length; period++) {
+            double[] machines = new double[cluster.machines()];
+            for (int node = 0; node < cluster.replicas(); node++) {
+                machines[cluster.machineOf(node)] += replicas[period * cluster.replicas() + node];
+            }
+            assertThat(busiest[period])
+                    .as("%s in period %d of%n%s", metric, period, yaml)
+                    .isBetween(0.0, 1.0)
+                    .isCloseTo(DoubleStream.of(machines).max().orElseThrow(), within(1e-5));
+        }
+    }
+
+    private static String withHardware(String yaml, SplittableRandom random) {
+        return String.join(
+                "\n",
+                yaml.replace("network: {", "network: {bandwidth: " + oneOf(random, "300kbps", "100Mbps") + ", "),
+                "disk: {fsync: " + oneOf(random, "1ms", "30ms") + "}",
+                "costs: {receiveMessage: " + oneOf(random, "20us", "3ms") + "}",
+                yaml.contains("groups")
+                        ? oneOf(random, "", "machines: {count: 3, cores: 1}", "machines: {count: 4, cores: 1}")
+                        : "",
+                yaml.contains("raft") ? oneOf(random, "", "", "options: {replication: {workerThreads: true}}") : "",
+                yaml.contains("faults")
+                        ? ""
+                        : oneOf(
+                                random,
+                                "faults: [{slow: {node: 0-2, at: 900ms, lasts: 1s, cpuFactor: 9, diskFactor: 9}}]",
+                                "faults: [{pause: {node: 0, at: 1s, lasts: 1s}}]"));
     }
 
     /** An absent value is NaN, and a lower bound is infinite. */

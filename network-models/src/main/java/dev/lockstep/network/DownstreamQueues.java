@@ -1,6 +1,7 @@
 package dev.lockstep.network;
 
 import dev.lockstep.host.DropReason;
+import dev.lockstep.host.PendingWork;
 import dev.lockstep.protocol.Cluster;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,7 @@ final class DownstreamQueues {
     private final SharedLink[] inbound;
 
     private final long[] receivedNanos;
+    private @Nullable PendingWork pending;
 
     /**
      * Creates idle queues.
@@ -33,6 +35,13 @@ final class DownstreamQueues {
         for (int i = 0; i < inbound.length; i++) {
             inbound[i] = new SharedLink(nic.rate(), nic.queue());
         }
+    }
+
+    PendingWork follow() {
+        if (pending == null) {
+            pending = new PendingWork();
+        }
+        return pending;
     }
 
     long headerBytes() {
@@ -81,7 +90,8 @@ final class DownstreamQueues {
     }
 
     private void receive(Flight flight, SharedLink nic, long nanos, boolean isDatagram) {
-        long endNanos = nic.reserve(flight.submittedNanos(), flight.arrivalNanos() - nanos, nanos, isDatagram);
+        long endNanos = nic.reserve(
+                flight.submittedNanos(), flight.arrivalNanos() - nanos, nanos, isDatagram, pending, flight.to());
         if (endNanos == SharedLink.FULL) {
             flight.drop(DropReason.QUEUE_FULL);
             return;
@@ -89,7 +99,8 @@ final class DownstreamQueues {
         flight.delay(endNanos - flight.arrivalNanos());
         receivedNanos[flight.to()] += nanos;
         if (isDatagram && flight.duplicated()) {
-            long copyEndNanos = nic.reserve(flight.submittedNanos(), flight.copyArrivalNanos() - nanos, nanos, true);
+            long copyEndNanos = nic.reserve(
+                    flight.submittedNanos(), flight.copyArrivalNanos() - nanos, nanos, true, pending, flight.to());
             if (copyEndNanos == SharedLink.FULL) {
                 flight.dropCopy();
             } else {

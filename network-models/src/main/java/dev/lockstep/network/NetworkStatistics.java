@@ -1,5 +1,6 @@
 package dev.lockstep.network;
 
+import dev.lockstep.host.PendingWork;
 import dev.lockstep.host.Transmission;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.SocketMessage;
@@ -151,7 +152,34 @@ public final class NetworkStatistics {
                 .sum();
     }
 
-    double sentNanos(int node) {
+    /** Returns the accepted work of each direction of the limited links between regions, always in the same order. */
+    public long[] regionLinkNanos() {
+        return regionLinks == null
+                ? new long[0]
+                : regionLinks.all().mapToLong(SharedLink::busyNanos).toArray();
+    }
+
+    public boolean limitsNics() {
+        return nics != null;
+    }
+
+    /** Follows when the work of {@link #sentNanos} takes place. Call this before a sequential run. */
+    public PendingWork followSending() {
+        return nics == null ? new PendingWork() : nics.follow();
+    }
+
+    /** Does the same for {@link #receivedNanos}. */
+    public PendingWork followReceiving() {
+        return downstream == null ? new PendingWork() : downstream.follow();
+    }
+
+    /** Returns a node's part of the work that the inbound side of its NIC has accepted. */
+    public double receivedNanos(int node) {
+        return downstream == null ? 0 : (double) downstream.receivedNanos(node, false);
+    }
+
+    /** Returns the same for the outbound side. */
+    public double sentNanos(int node) {
         return nics == null ? 0 : nics.sentNanos(node);
     }
 

@@ -1,6 +1,7 @@
 package dev.lockstep.network;
 
 import dev.lockstep.host.DropReason;
+import dev.lockstep.host.PendingWork;
 import dev.lockstep.protocol.Cluster;
 import java.util.Arrays;
 import java.util.stream.IntStream;
@@ -34,6 +35,8 @@ final class NicQueues implements LinkStage {
     /** When the last message of a stream has been transmitted. Those take no room from datagrams. */
     private final double[] streamsEndNanos;
 
+    private @Nullable PendingWork pending;
+
     NicQueues(Bandwidth bandwidth, Cluster cluster, boolean hasBackpressure) {
         int nics = cluster.machines() + cluster.clients();
         this.nanosPerByte = 8e9 / bandwidth.rate().bitsPerSecond();
@@ -54,6 +57,13 @@ final class NicQueues implements LinkStage {
         this.streamsEndNanos = new double[nics];
         this.gates = new Gate[hasBackpressure ? nics : 0];
         Arrays.setAll(gates, nic -> new Gate((long) queueNanos));
+    }
+
+    PendingWork follow() {
+        if (pending == null) {
+            pending = new PendingWork();
+        }
+        return pending;
     }
 
     Gate gateOf(int node) {
@@ -108,6 +118,9 @@ final class NicQueues implements LinkStage {
                 gates[nic].accept((long) start, (long) end - (long) start);
             }
             busyNanos[nic] += end - start;
+            if (pending != null) {
+                pending.add(flight.from(), flight.submittedNanos(), (long) start, (long) end);
+            }
             if (nicOf != null) {
                 sentNanos[flight.from()] += end - start;
             }

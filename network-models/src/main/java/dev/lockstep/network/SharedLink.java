@@ -2,7 +2,9 @@ package dev.lockstep.network;
 
 import dev.lockstep.data.BitRate;
 import dev.lockstep.data.ByteSize;
+import dev.lockstep.host.PendingWork;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One direction of a link that several senders share. Messages reserve it when they are sent, which is not the order in
@@ -62,6 +64,12 @@ final class SharedLink {
 
     /** Reserves the first {@code nanos} of idle time from {@code startNanos}, and returns their end or {@link #FULL}. */
     long reserve(long nowNanos, long startNanos, long nanos, boolean isDatagram) {
+        return reserve(nowNanos, startNanos, nanos, isDatagram, null, 0);
+    }
+
+    /** Also reports the gaps that the reservation fills, as the work of a node. */
+    long reserve(
+            long nowNanos, long startNanos, long nanos, boolean isDatagram, @Nullable PendingWork pending, int node) {
         expire(nowNanos);
         makeRoom();
         int found = Arrays.binarySearch(bounds, head, tail, startNanos);
@@ -78,6 +86,12 @@ final class SharedLink {
         } else if (endNanos - Math.max(startNanos, streamsEndNanos) - nanos > queueNanos) {
             overflows++;
             return FULL;
+        }
+        if (pending != null) {
+            for (int at = first; at <= next; at += 2) {
+                pending.add(
+                        node, nowNanos, at == first ? startNanos : bounds[at - 1], at == next ? endNanos : bounds[at]);
+            }
         }
         long mergedEndNanos = endNanos;
         if (next < tail && bounds[next] == endNanos) {

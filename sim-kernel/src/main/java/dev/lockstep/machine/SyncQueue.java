@@ -1,5 +1,6 @@
 package dev.lockstep.machine;
 
+import dev.lockstep.host.PendingWork;
 import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.TreeMap;
@@ -38,6 +39,11 @@ final class SyncQueue {
     /** When the shared disk completes the last blocking sync, which a later sync of the same callback cannot join. */
     private long blockedUntilNanos;
 
+    /** Receives the work of the syncs that are not recorded here, if anyone needs it. */
+    private @Nullable PendingWork pending;
+
+    private int node;
+
     private static final class Sync {
         private double fsyncNanos;
         private double writeNanos;
@@ -58,6 +64,29 @@ final class SyncQueue {
     SyncQueue(@Nullable SharedDisk shared, Consumer<LongUnaryOperator> onMove) {
         this.shared = shared;
         this.onMove = onMove;
+    }
+
+    void reportTo(PendingWork work, int owner) {
+        pending = work;
+        node = owner;
+    }
+
+    private void report(long nowNanos, long startNanos, long endNanos) {
+        if (pending != null) {
+            pending.add(node, nowNanos, startNanos, endNanos);
+        }
+    }
+
+    /** Reports the recorded syncs, which are about to be forgotten. */
+    private void handOver(long nowNanos) {
+        if (pending != null && delayed != null) {
+            for (Sync sync : delayed) {
+                SlowedWork work = shared == null ? sync.ownWork : sync.sharedWork;
+                if (work != null) {
+                    report(nowNanos, work.startNanos(), work.endNanos());
+                }
+            }
+        }
     }
 
     long busyNanos() {
@@ -190,6 +219,8 @@ final class SyncQueue {
             busyNanos += shared == null ? tookNanos : 0;
             if (sync != null) {
                 sync.ownWork = new SlowedWork(startNanos, busyUntilNanos, diskFactor);
+            } else if (shared == null) {
+                report(nowNanos, startNanos, busyUntilNanos);
             }
         }
         if (shared != null) {
@@ -206,6 +237,8 @@ final class SyncQueue {
                 sync.sharedNanos = doneNanos - arrivalNanos;
                 sync.sharedFactor = shared.factor();
                 sync.sharedWork = shared.recordLast(this, nowNanos, tookNanos);
+            } else {
+                report(nowNanos, doneNanos - tookNanos, doneNanos);
             }
         }
         return busyUntilNanos;
@@ -213,6 +246,11 @@ final class SyncQueue {
 
     /** Abandons the syncs in progress. A shared disk still performs those that it has accepted. */
     void clear(long nowNanos) {
+        if (shared != null) {
+            handOver(nowNanos);
+        } else if (pending != null) {
+            pending.cancel(node, nowNanos);
+        }
         if (delayed != null) {
             for (Sync sync : delayed) {
                 if (shared == null && sync.ownWork != null) {
@@ -238,6 +276,7 @@ final class SyncQueue {
         }
         reschedule(nowNanos);
         if (!mayHang && !isHung && diskFactor <= 1 && cpuFactor <= 1) {
+            handOver(nowNanos);
             delayed = null;
         } else if (delayed == null) {
             delayed = new ArrayDeque<>();

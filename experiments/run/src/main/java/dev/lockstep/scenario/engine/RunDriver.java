@@ -6,10 +6,13 @@ import dev.lockstep.execution.OrderedExecutor;
 import dev.lockstep.kernel.RunAhead;
 import dev.lockstep.kernel.Simulation;
 import dev.lockstep.kernel.StopReason;
+import dev.lockstep.measure.RunRecorder;
 import dev.lockstep.measure.WindowListener;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.results.WindowCosts;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -39,6 +42,7 @@ final class RunDriver {
     private final Supplier<WiredSimulation> factory;
     private final Scenario scenario;
     private final RunWindows windows = new RunWindows();
+    private final List<RunRecorder> samplers = new ArrayList<>();
     private @Nullable WiredSimulation wired;
 
     private int threads = OrderedExecutor.isWorker() ? 1 : Runtime.getRuntime().availableProcessors();
@@ -82,6 +86,11 @@ final class RunDriver {
             throw new IllegalStateException("windows must be requested before the run begins");
         }
         windows.add(listener, wired().components());
+    }
+
+    /** Pauses wherever a recorder needs a sample. The run must stay in order. */
+    void pauseFor(RunRecorder recorder) {
+        samplers.add(recorder);
     }
 
     void threads(int count) {
@@ -158,6 +167,7 @@ final class RunDriver {
             }
             settle();
             catchUpChecker(progress);
+            sampleFinalPhase(simulation);
             StopReason reason = simulation.run();
             reportUnreproducedFailure(reason);
             if (reason == StopReason.STOPPED) {
@@ -204,10 +214,11 @@ final class RunDriver {
         return advanceTowards(targetNanos);
     }
 
-    /** Pauses wherever the measurement window needs a sample, and returns whether the time was reached. */
+    /** Pauses wherever the measurement window or a recorder needs a sample, and returns whether the time was reached. */
     private boolean advanceTowards(long timeNanos) {
         WindowCosts costs = wired().components().measurements().window().costs();
-        long untilNanos = Math.min(timeNanos, costs.nextSampleNanos());
+        long sampleNanos = nextSampleNanos();
+        long untilNanos = Math.min(timeNanos, Math.min(sampleNanos, costs.nextSampleNanos()));
         boolean isReached = ahead == null
                 ? wired().simulation().hooks().runSome(untilNanos, POLL_EVENTS)
                 : ahead.advanceTowards(untilNanos, this::arePartitionsIndependent);
@@ -217,7 +228,28 @@ final class RunDriver {
             }
             costs.sample();
         }
+        if (isReached && wired().simulation().nowNanos() < untilNanos) {
+            samplers.clear(); // the run has ended early
+        } else if (isReached && untilNanos == sampleNanos) {
+            samplers.forEach(sampler -> sampler.sample(sampleNanos));
+        }
         return isReached && untilNanos == timeNanos;
+    }
+
+    private long nextSampleNanos() {
+        long nanos = Long.MAX_VALUE;
+        for (RunRecorder sampler : samplers) {
+            nanos = Math.min(nanos, sampler.nextSampleNanos());
+        }
+        return nanos;
+    }
+
+    /** Takes the samples after the scenario's duration, without prolonging a run that ends before one. */
+    private void sampleFinalPhase(Simulation simulation) {
+        while (nextSampleNanos() != Long.MAX_VALUE && simulation.hooks().runUnlessOver(nextSampleNanos())) {
+            long sampleNanos = nextSampleNanos();
+            samplers.forEach(sampler -> sampler.sample(sampleNanos));
+        }
     }
 
     /**

@@ -7,8 +7,10 @@ import dev.lockstep.measure.Availability;
 import dev.lockstep.measure.WindowBounds;
 import dev.lockstep.measure.WindowMeasure;
 import dev.lockstep.network.ModeledNetwork;
+import dev.lockstep.protocol.Cluster;
 import dev.lockstep.scenario.NodeUse;
 import dev.lockstep.scenario.checks.CheckedRun;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.NavigableSet;
@@ -33,6 +35,7 @@ public final class WindowCosts {
     private final Simulation simulation;
     private final ModeledNetwork network;
     private final IntToLongFunction cpuNanos;
+    private final Cluster cluster;
     private final int replicas;
     private final FinalSaturation saturation;
     private final @Nullable SpreadCosts spreadCosts;
@@ -57,6 +60,7 @@ public final class WindowCosts {
         this.simulation = simulation;
         this.network = run.network();
         this.cpuNanos = cpuNanos;
+        this.cluster = run.cluster();
         this.replicas = run.cluster().replicas();
         saturation = new FinalSaturation(
                 simulation,
@@ -124,14 +128,15 @@ public final class WindowCosts {
     final class Totals {
         private final ThreadTimes cpu = new ThreadTimes(simulation.hooks(), replicas);
         private final double[] inbox = new double[replicas];
-        private final double[] nic = new double[replicas];
+        private final double[] sent = new double[replicas];
+        private final double[] received = new double[replicas];
         private final double[] disk = new double[replicas];
+        private final long[] regionLinks = new long[network.statistics().regionLinkNanos().length];
         private long nanos;
         private long successes;
         private long messages;
         private long bytes;
         private long syncs;
-        private long regionLinkNanos;
 
         private void add(long sign) {
             long nowNanos = simulation.nowNanos();
@@ -141,12 +146,13 @@ public final class WindowCosts {
             successes += sign * requests.completions();
             messages += sign * traffic.messages();
             bytes += sign * traffic.bytes();
-            regionLinkNanos +=
-                    sign * network.statistics().busiestRegionLinkNanos().orElse(0);
+            long[] linkNanos = network.statistics().regionLinkNanos();
+            Arrays.setAll(regionLinks, link -> regionLinks[link] + sign * linkNanos[link]);
             cpu.add(sign, node -> cpuNanos.applyAsLong(node) - hooks.unfinishedCpuNanos(node, nowNanos));
             for (int node = 0; node < replicas; node++) {
                 inbox[node] += (double) sign * simulation.inboxNanos(node);
-                nic[node] += sign * network.statistics().busierDirectionNanos(node);
+                sent[node] += sign * network.statistics().sentNanos(node);
+                received[node] += sign * network.statistics().receivedNanos(node);
                 disk[node] += (double) sign * (simulation.diskNanos(node) - hooks.unfinishedDiskNanos(node, nowNanos));
                 syncs += sign * hooks.syncs(node);
             }
@@ -164,9 +170,9 @@ public final class WindowCosts {
                 spreadCosts.add(simulation.nowNanos(), counters());
                 costs.putAll(spreadCosts.costs(lowerBounds));
             }
-            if (network.statistics().busiestRegionLinkNanos().isPresent()) {
-                costs.put("regionLinkMaxShare", fraction((double) regionLinkNanos));
-            }
+            Arrays.stream(regionLinks)
+                    .max()
+                    .ifPresent(busiest -> costs.put("regionLinkMaxShare", fraction((double) busiest)));
             return costs;
         }
 
@@ -175,6 +181,7 @@ public final class WindowCosts {
         }
 
         List<NodeUse> nodes() {
+            double[] nic = SimulatedUsage.inBusierDirection(cluster, sent, received);
             return IntStream.range(0, replicas)
                     .mapToObj(node -> new NodeUse(
                             node,
