@@ -53,6 +53,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares recordings with the built-in metrics of the same run without a recorder, on generated scenarios. */
 class QueryOracleTest {
@@ -177,6 +178,7 @@ class QueryOracleTest {
     @Tag("ci")
     @ParameterizedTest
     @MethodSource("seeds")
+    @ValueSource(longs = 67) // retransmissions to a shared NIC
     void utilizationAddsUpAndStaysWithinCapacity(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         String yaml = withHardware(generated(random), random);

@@ -101,7 +101,7 @@ final class SimulatedUsage implements UsageGauge.Source {
         Meter sent = new Meter(network::sentNanos, sending);
         Meter received = new Meter(network::receivedNanos, receiving);
         return network.limitsNics()
-                ? Optional.of(() -> withBusiest(inBusierDirection(cluster, sent.read(), received.read())))
+                ? Optional.of(() -> withBusiest(inBusierDirection(cluster, sent.read(), received.readShared())))
                 : Optional.empty();
     }
 
@@ -188,6 +188,22 @@ final class SimulatedUsage implements UsageGauge.Source {
                 used[node] = busyNanos / periodNanos;
             }
             readNanos = nowNanos;
+            return used;
+        }
+
+        /**
+         * Also carries over what exceeds the capacity of a machine. A retransmission skips the sender's NIC, so its reception can
+         * begin in a period that has been read.
+         */
+        double[] readShared() {
+            double periodNanos = (double) (simulation.nowNanos() - readNanos);
+            double[] used = read();
+            double[] totals = byMachine(cluster, used);
+            for (int node = 0; node < used.length; node++) {
+                double fitting = used[node] / Math.max(1, totals[cluster.machineOf(node)]);
+                countedNanos[node] -= (used[node] - fitting) * periodNanos;
+                used[node] = fitting;
+            }
             return used;
         }
     }
