@@ -103,6 +103,12 @@ public abstract class ReplicationProtocol<O extends Record> implements Protocol<
         return KEY_VALUE;
     }
 
+    /** Returns whether {@link #stateMachine} names a class other than the default. */
+    @Internal
+    public final boolean namesCustomStateMachine(O options) {
+        return !stateMachine(options).equals(KEY_VALUE);
+    }
+
     /**
      * Returns the constructors of the actions that the servers handle. Random plans choose among them uniformly.
      * Default: all except {@link GroupAction.AddLearner}.
@@ -201,7 +207,7 @@ public abstract class ReplicationProtocol<O extends Record> implements Protocol<
      */
     @Override
     public @Nullable Set<OperationKind> operationsWith(O options) {
-        return stateMachine(options).equals(KEY_VALUE) ? operations() : null;
+        return namesCustomStateMachine(options) ? null : operations();
     }
 
     @Override

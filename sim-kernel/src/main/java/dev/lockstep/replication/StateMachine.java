@@ -8,7 +8,8 @@ import dev.lockstep.protocol.Outcome;
  * that is named in an option must be public and have a public constructor without parameters.
  *
  * <p>{@link #encode} and {@link #decode} translate between the workload and the application's own commands, so that its responses can
- * be checked for linearizability. They must not depend on the state.
+ * be checked for linearizability. They must not depend on the state. The specification is that of {@link KeyValueOperation}, so
+ * another service, such as a counter, must replace that check with an invariant of its own.
  */
 public interface StateMachine {
 

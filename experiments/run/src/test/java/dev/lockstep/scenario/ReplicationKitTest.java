@@ -190,6 +190,23 @@ class ReplicationKitTest {
         fails("linearizability", stateMachine(LosesWrites.class), LINEARIZABILITY);
     }
 
+    @ParameterizedTest
+    @CsvSource({"1", "2"})
+    void aCounterIsCheckedAsAKeyValueStoreAndTheViolationSaysSo(int groups) {
+        String yaml =
+                SCENARIO.replace("nodes: 5", "nodes: 6\ngroups: " + groups) + stateMachine(Counters.Correct.class);
+        assertThat(Runner.run(Scenario.fromYaml(yaml), 1).violations())
+                .singleElement()
+                .satisfies(violation -> assertThat(violation.detail()).contains("key-value store", "#state-machines"));
+    }
+
+    @Test
+    void anInvariantChecksACounterAgainstItsOwnModel() {
+        String checks = "checks: {linearizability: false, custom: [" + Counters.Check.class.getName() + "]}";
+        passes(stateMachine(Counters.Correct.class), checks, SNAPSHOT);
+        fails("linearizable-counter", stateMachine(Counters.Overflowing.class), checks);
+    }
+
     @Test
     void aStateMachineThatRestoresAnotherStateIsFound() {
         fails("same-snapshots-everywhere", stateMachine(RestoresNothing.class), SNAPSHOT);

@@ -32,6 +32,15 @@ final class PresumedCheck extends InterceptingCheck {
                 isRequired);
     }
 
+    /** Wraps the linearizability check of a custom state machine, which is presumed to be a key-value store. */
+    static Invariant keyValueStore(Invariant check) {
+        return new PresumedCheck(
+                check,
+                "Responses are checked as those of a key-value store. If your state machine is another service,"
+                        + " see docs/reference/protocol-interface.md#state-machines",
+                true);
+    }
+
     /** Wraps a check whose time limit is not the protocol's own, such as one that exploration has set. */
     static Invariant timeLimit(Invariant check, String field) {
         return new PresumedCheck(
