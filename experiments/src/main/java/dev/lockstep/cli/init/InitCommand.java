@@ -23,9 +23,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "init",
         description = {
-            "Create a Maven or Gradle project for your own protocol, server or application.",
+            "Create a Maven or Gradle project for your experiments, protocol, server or application.",
             "By default, it contains a quorum register in one file, a scenario, step tests, a property and an experiment.",
-            "The protocol and its Java package are named after the directory."
+            "The project, its Java package and any protocol are named after the directory."
         })
 public final class InitCommand extends Subcommand {
 
@@ -38,11 +38,11 @@ public final class InitCommand extends Subcommand {
     @Option(
             names = "--template",
             paramLabel = "KIND",
-            description =
-                    "replicated-log (Multi-Paxos, to start a leader-based protocol from), protocol (a quorum register),"
-                            + " bft (Tendermint, to start a Byzantine fault-tolerant protocol from),"
-                            + " server (a small server with sockets and files, and its client)"
-                            + " or application (workers that use a lock in ZooKeeper). Default: protocol.")
+            description = "experiment (to study Raft, PBFT and gossip),"
+                    + " replicated-log (Multi-Paxos, to start a leader-based protocol from), protocol (a quorum register),"
+                    + " bft (Tendermint, to start a Byzantine fault-tolerant protocol from),"
+                    + " server (a small server with sockets and files, and its client)"
+                    + " or application (workers that use a lock in ZooKeeper). Default: protocol.")
     private ProjectKind kind = ProjectKind.PROTOCOL;
 
     /** Creates a command that prints to the given terminal. */

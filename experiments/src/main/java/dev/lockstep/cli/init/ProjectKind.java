@@ -4,6 +4,15 @@ import com.google.common.collect.ImmutableList;
 
 /** What a new project contains: the value of {@code --template}. */
 enum ProjectKind {
+    EXPERIMENT(
+            "experiment",
+            ImmutableList.of(
+                    "README.md",
+                    "scenario.yaml",
+                    ".gitignore",
+                    "src/main/java/@PACKAGE_PATH@/LatencyExperiment.java",
+                    "src/test/java/@PACKAGE_PATH@/LinearizabilityTest.java",
+                    "src/test/resources/junit-platform.properties")),
     PROTOCOL(
             "protocol",
             ImmutableList.of(
@@ -82,6 +91,11 @@ enum ProjectKind {
     ProjectKind(String word, ImmutableList<String> files) {
         this.word = word;
         this.files = files;
+    }
+
+    /** Returns whether the project simulates a protocol, and so has an experiment and a jqwik property. */
+    boolean simulatesProtocol() {
+        return this != SERVER && this != APPLICATION;
     }
 
     /** Returns what messages call such a project. */

@@ -103,7 +103,7 @@ record ProjectTemplate(String name, ProjectKind kind) {
                 tool.classDirectory);
         Map<String, Boolean> conditions = Map.of(
                 "protocol",
-                kind == ProjectKind.PROTOCOL || kind == ProjectKind.REPLICATED_LOG || kind == ProjectKind.BFT,
+                kind.simulatesProtocol(),
                 "application",
                 kind == ProjectKind.APPLICATION,
                 "register",

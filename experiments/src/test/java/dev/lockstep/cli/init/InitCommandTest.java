@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** {@code .ci/program} and {@code .ci/examples} build the generated project and run its tests. */
 class InitCommandTest {
@@ -69,6 +70,47 @@ class InitCommandTest {
         for (Path file : filesIn(directory)) {
             assertThat(file).content().doesNotContainPattern("@[A-Z_]+@|#if |#end|QuorumRegister|Paxos|\"tendermint\"");
         }
+    }
+
+    @Test
+    void anExperimentHasTwoClassesAndAReadmeOfOneScreen() throws IOException {
+        assertThat(execute(0, "init", "--template", "experiment", directory + "/study"))
+                .contains("Created the experiment study");
+        execute(0, "init", "--template", "experiment", "--gradle", directory + "/gradle");
+        assertThat(filesIn(directory.resolve("study")))
+                .filteredOn(file -> file.toString().endsWith(".java"))
+                .hasSize(2);
+        assertThat(Files.readAllLines(directory.resolve("study/README.md"))).hasSizeLessThan(40);
+        assertThat(directory.resolve("gradle/build.gradle")).content().contains("net.jqwik", "LatencyExperiment");
+        assertThat(directory.resolve("gradle/README.md")).content().doesNotContain("exec:");
+        for (Path file : filesIn(directory)) {
+            assertThat(file).content().doesNotContainPattern("@[A-Z_]+@|#if |#end|QuorumRegister|Paxos");
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void theExperimentCompilesAndItsScenarioFailsWithTheSeedOfTheReadme() throws IOException {
+        Path project = directory.resolve("study");
+        execute(0, "init", "--template", "experiment", project.toString());
+        compile(project, directory.resolve("classes"));
+        Path scenario = project.resolve("scenario.yaml");
+        assertThat(execute(0, "run", scenario.toString())).containsPattern("linearizability +passed");
+        Files.writeString(scenario, Files.readString(scenario).replace("\n#", "\n"));
+        execute(1, "sweep", scenario.toString(), "--seeds", "1..2", "--out", directory + "/found");
+        String capsule = "capsule-study-cell-0-seed-1.json";
+        assertThat(project.resolve("README.md")).content().contains(capsule);
+        assertThat(execute(1, "replay", directory + "/found/capsules/" + capsule))
+                .contains("reproduced: ");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void noTemplateOverwritesAFile(ProjectKind kind) throws IOException {
+        Path readme = Files.writeString(directory.resolve("README.md"), "mine");
+        execute(2, "init", "--template", kind.toString(), directory.toString());
+        assertThat(directory.toFile().list()).containsExactly("README.md");
+        assertThat(readme).hasContent("mine");
     }
 
     @Test
