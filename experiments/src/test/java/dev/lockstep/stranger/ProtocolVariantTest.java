@@ -115,6 +115,35 @@ class ProtocolVariantTest {
     }
 
     @Test
+    void aPbftVariantThatSendsFewerCommitsReportsItsOwnCount() throws IOException {
+        Copy thrifty = ProtocolCopies.variant(
+                "pbft",
+                "thrifty",
+                new Edit(
+                        "Replica.java",
+                        "if (replica != id) {",
+                        "if (replica != id && !(message instanceof OrderingMessage.Commit && replica == (id + 1) % count)) {"));
+
+        JsonNode variant = run(thrifty, "thrifty", "faults: []");
+
+        assertThat(variant.findValue("commitsPerBatch").doubleValue()).isEqualTo(4 * 2);
+        assertThat(variant.findValue("preparesPerBatch").doubleValue()).isEqualTo(3 * 3);
+        assertThat(run(thrifty, "pbft", "faults: []")
+                        .findValue("commitsPerBatch")
+                        .doubleValue())
+                .isEqualTo(4 * 3);
+        assertThat(execute(
+                        0,
+                        thrifty,
+                        "compare",
+                        scenario("pbft", "faults: []"),
+                        "--arm=protocol=thrifty",
+                        "--seeds=1..3",
+                        "--summary"))
+                .contains("messages per", "stale read");
+    }
+
+    @Test
     void aRumorVariantChoosesItsOwnPeers() throws IOException {
         Copy pairs = ProtocolCopies.variant(
                 "rumor",

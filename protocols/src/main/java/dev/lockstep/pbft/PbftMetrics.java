@@ -23,17 +23,17 @@ final class PbftMetrics {
             Metric.fraction("windowFullShare", "Fraction of batches delayed by the limit on batches in flight.")
                     .neutral()
                     .absentWhen("there was no batch"),
-            Metric.number("prePreparesPerBatch", "Pre-prepare messages sent per batch.")
+            Metric.number("prePreparesPerBatch", "Pre-prepares sent per batch, without retransmissions.")
                     .lowerIsBetter()
                     .absentWhen("there was no batch"),
             Metric.number("prePreparesPerBatchExpected", "Pre-prepares per batch without faults: n - 1.")
                     .neutral(),
-            Metric.number("preparesPerBatch", "Prepare messages that correct replicas sent per batch.")
+            Metric.number("preparesPerBatch", "Prepares that correct replicas sent per batch, without retransmissions.")
                     .lowerIsBetter()
                     .absentWhen("there was no batch"),
             Metric.number("preparesPerBatchExpected", "Prepares per batch without faults: (n - 1)^2.")
                     .neutral(),
-            Metric.number("commitsPerBatch", "Commit messages that correct replicas sent per batch.")
+            Metric.number("commitsPerBatch", "Commits that correct replicas sent per batch, without retransmissions.")
                     .lowerIsBetter()
                     .absentWhen("there was no batch"),
             Metric.number("commitsPerBatchExpected", "Commits per batch without faults: n (n - 1).")
