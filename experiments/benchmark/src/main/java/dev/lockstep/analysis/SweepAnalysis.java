@@ -92,6 +92,11 @@ public final class SweepAnalysis implements SweepSink {
         return known;
     }
 
+    /** Returns the warnings of the comparison with the control that concern these metrics. */
+    public List<String> controlWarnings(List<String> shown) {
+        return control.map(comparison -> comparison.warnings(shown)).orElse(List.of());
+    }
+
     /** Returns the differences between each cell and the control, or empty if there is no control. */
     public Optional<ArmComparison> differences() {
         return control.map(ControlComparison::compare);

@@ -61,6 +61,13 @@ public final class ControlComparison implements SweepSink {
         }
     }
 
+    /** Returns the warnings that would remain if no other metrics than these were compared. */
+    public List<String> warnings(List<String> shown) {
+        List<String> compared = registry.withReach(measures, runs.measures());
+        return runs.compare(compared.stream().filter(shown::contains).toList(), seeds)
+                .warnings();
+    }
+
     /** Returns the differences between each cell and the control. */
     public ArmComparison compare() {
         return runs.compare(registry.withReach(measures, runs.measures()), seeds);

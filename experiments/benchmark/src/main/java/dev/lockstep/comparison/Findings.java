@@ -186,8 +186,9 @@ final class Findings {
             }
             boolean areRelative = differences.stream().noneMatch(one -> one.relative() == null);
             double[] sizes = differences.stream()
-                    .mapToDouble(one ->
-                            areRelative ? 100 * relative(one) : one.difference().mean())
+                    .mapToDouble(one -> areRelative
+                            ? Numbers.percent(one)
+                            : one.difference().mean())
                     .map(Math::abs)
                     .toArray();
             return atLeast(differences) + ends(sizes) + (areRelative ? " % " : " ") + word(differences.get(0));
@@ -198,12 +199,19 @@ final class Findings {
             Double relative = difference.relative();
             return (relative == null
                             ? ""
-                            : atLeast(List.of(difference)) + Numbers.digits(100 * Math.abs(relative)) + " % ")
+                            : atLeast(List.of(difference)) + Numbers.digits(Math.abs(Numbers.percent(difference)))
+                                    + " % ")
                     + word(difference);
         }
 
         private static String atLeast(List<Difference> differences) {
-            return differences.stream().anyMatch(one -> one.difference().bound() != null) ? "at least " : "";
+            boolean areRelative = differences.stream().noneMatch(one -> one.relative() == null);
+            return differences.stream()
+                            .anyMatch(one -> areRelative
+                                    ? Numbers.isRelativeBound(one)
+                                    : one.difference().bound() != null)
+                    ? "at least "
+                    : "";
         }
 
         private static String word(Difference difference) {
@@ -228,11 +236,6 @@ final class Findings {
 
         private static double ratio(Difference difference) {
             return difference.other() / difference.first();
-        }
-
-        private static double relative(Difference difference) {
-            Double relative = difference.relative();
-            return relative == null ? Double.NaN : relative;
         }
     }
 

@@ -107,6 +107,12 @@ public final class StoredComparison {
                 .withReported(measures());
     }
 
+    /** Returns the metrics of each protocol. */
+    @Internal
+    public List<MetricRegistry> protocols() {
+        return List.copyOf(byProtocol.values());
+    }
+
     /** Returns the names of the metrics reported by any run, with the protocol-independent metrics first. */
     public Set<String> measures() {
         return paired.measures();

@@ -179,7 +179,7 @@ public record Estimate(
             return number.apply(mean);
         }
         return switch (bound) {
-            case LOWER -> "above " + number.apply(mean);
+            case LOWER -> (most != null && mean >= most ? "" : "above ") + number.apply(mean);
             case UPPER -> "below " + number.apply(mean);
             case UNKNOWN -> "unknown";
         };

@@ -2,6 +2,7 @@ package dev.lockstep.report;
 
 import dev.lockstep.comparison.ArmComparison;
 import dev.lockstep.comparison.PairedComparison;
+import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.node.Internal;
 import dev.lockstep.runlog.RunLog;
 import dev.lockstep.sweep.SweepExecution;
@@ -20,6 +21,7 @@ public final class ComparisonOutput implements SweepOutput {
     private final List<String> measures;
     private final double smallest;
     private final PairedComparison comparison;
+    private final List<MetricRegistry> protocols;
 
     /**
      * Creates the output.
@@ -31,6 +33,7 @@ public final class ComparisonOutput implements SweepOutput {
         this.smallest = smallest;
         this.execution = execution;
         this.measures = List.copyOf(measures);
+        this.protocols = SweepMetrics.byProtocol(execution.plan());
         this.comparison = new PairedComparison(execution.plan());
     }
 
@@ -50,7 +53,10 @@ public final class ComparisonOutput implements SweepOutput {
         json.put("wallSeconds", wallSeconds);
         json.put("cpuSeconds", result.cpuSeconds());
         json.put("totalCpuSeconds", execution.totalCpuSeconds());
-        Outcome outcome = report.outcome(result, result.metrics().resolve(SweepMetrics.shown(measures, result)), log);
+        List<String> shown = result.metrics().resolve(SweepMetrics.shown(measures, result));
+        List<String> warnings =
+                comparison.compare(SweepMetrics.warnedAbout(shown, protocols)).warnings();
+        Outcome outcome = report.outcome(result, shown, warnings, log);
         outcome.details().cost(SweepLines.costFacts("compare", result, execution, wallSeconds));
         return outcome.fields(json);
     }
@@ -58,6 +64,6 @@ public final class ComparisonOutput implements SweepOutput {
     /** Returns the differences over all runs completed so far. */
     public ArmComparison differences() {
         return comparison.compare(SweepMetrics.compared(
-                measures, comparison.measures(), execution.plan().metrics()));
+                measures, comparison.measures(), execution.plan().metrics(), protocols));
     }
 }

@@ -15,7 +15,9 @@ public final class ComparisonPage {
     /** Returns the page of a comparison; {@code command} reproduces it. */
     public static Page of(ComparisonReport report, SweepResult result, String command, List<String> cost) {
         RunLog log = RunLog.of(result);
-        Outcome outcome = report.outcome(result, report.measures(), log).with(log);
+        Outcome outcome = report.outcome(
+                        result, report.measures(), report.comparison().warnings(), log)
+                .with(log);
         outcome.details().cost(Facts.unlabelled(cost));
         outcome.summary().setUp(SetUpText.of(result.plan()));
         return outcome.page(command);

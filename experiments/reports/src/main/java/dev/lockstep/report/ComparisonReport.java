@@ -17,6 +17,7 @@ import dev.lockstep.sweep.Axis;
 import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.EstimateText;
 import dev.lockstep.sweep.NumericAxis;
+import dev.lockstep.sweep.SweepMetrics;
 import dev.lockstep.sweep.SweepResult;
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -27,6 +28,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The report on how each arm differs from the first. */
 public final class ComparisonReport {
@@ -95,30 +97,37 @@ public final class ComparisonReport {
         outcome(MetricRegistry.ofNames(measures()), measures()).print(out);
     }
 
-    /** Returns the outcome of a sweep whose last axis lists the arms. Its table has these metrics. */
-    Outcome outcome(SweepResult result, List<String> shown, RunLog log) {
+    /** Returns the outcome of a sweep whose last axis lists the arms. Its summary has these metrics and warnings. */
+    Outcome outcome(SweepResult result, List<String> shown, List<String> warnings, RunLog log) {
         MetricLabels labels = new MetricLabels(result.metrics());
         Outcome outcome = details(labels);
         new MetricTable(result, shown, log).addTo(outcome.summary(), (cell, metric) -> {
             Map<String, String> inGrid = new LinkedHashMap<>(cell.parameters());
             return suffix(metric, String.valueOf(inGrid.remove(ArmGrid.ARM)), inGrid);
         });
-        explain(outcome.summary(), shown, labels);
+        explain(outcome.summary(), shown, warnings);
         return outcome;
     }
 
     /** Returns the outcome of a comparison of two stored sweeps. */
     @Internal
     public Outcome outcome(StoredComparison stored, List<String> requested, NoteReport notes) {
-        List<String> headlines = stored.metrics().headlines().stream()
-                .filter(measures()::contains)
+        MetricRegistry metrics = stored.metrics();
+        // a selected metric that could not be compared has a warning instead of a column
+        List<String> selected = requested.isEmpty()
+                ? SweepMetrics.leading(stored.protocols(), stored.measures())
+                : metrics.resolve(requested);
+        List<String> compared = selected.stream().filter(measures()::contains).toList();
+        List<String> shown = metrics.withReach(compared.isEmpty() ? measures() : compared, measures());
+        List<String> warned = Stream.of(requested, SweepMetrics.warnedAbout(selected, stored.protocols()), shown)
+                .flatMap(List::stream)
                 .toList();
-        List<String> selected = requested.isEmpty() && !headlines.isEmpty() ? headlines : measures();
-        Outcome outcome = outcome(stored.metrics(), stored.metrics().withReach(selected, measures()));
+        Outcome outcome = outcome(metrics, shown, stored.compare(warned).warnings());
         outcome.summary()
                 .setUp(String.join(" | ", comparison.arms()) + ": " + stored.pairs() + " pairs of stored runs")
                 .notes(stored.notes())
-                .notes(notes.notes());
+                .showing(shown)
+                .notesOf(notes::notes);
         outcome.details().add(new Facts(notes.facts()));
         if (!stored.held()) {
             outcome.summary().verdict(Verdicts.failed("in the stored runs"));
@@ -132,6 +141,10 @@ public final class ComparisonReport {
 
     /** Returns the outcome of runs of which only the pairs are known. */
     Outcome outcome(MetricRegistry metrics, List<String> shown) {
+        return outcome(metrics, shown, comparison.warnings());
+    }
+
+    private Outcome outcome(MetricRegistry metrics, List<String> shown, List<String> warnings) {
         MetricLabels labels = new MetricLabels(metrics);
         Map<Row, Map<String, Estimate>> values = new LinkedHashMap<>();
         for (Difference one : comparison.differences()) {
@@ -161,7 +174,7 @@ public final class ComparisonReport {
                 .answer(EstimateText.legend(values.values().stream()
                         .flatMap(row -> row.values().stream())
                         .toList()));
-        explain(outcome.summary(), shown, labels);
+        explain(outcome.summary(), shown, warnings);
         return outcome;
     }
 
@@ -171,29 +184,29 @@ public final class ComparisonReport {
         if (found == null) {
             return "";
         }
-        Double relative = found.relative();
-        return relative == null
+        return found.relative() == null
                 ? " (differs)"
-                : found.difference()
-                        .meanText(mean -> (relative > 0 ? "+" : "") + NumberFormats.significant(100 * relative, 2))
-                        .transform(percent -> " (" + percent + " %)");
+                : " ("
+                        + Numbers.percent(
+                                found, percent -> (percent > 0 ? "+" : "") + NumberFormats.significant(percent, 2))
+                        + " %)";
     }
 
-    /** Explains the {@link #suffix}, or that nothing differs, and names the differences that the table lacks. */
-    void explain(Summary summary, List<String> shown, MetricLabels labels) {
+    /**
+     * Explains the {@link #suffix}, or that nothing differs.
+     *
+     * @param warnings those that concern the table
+     */
+    void explain(Summary summary, List<String> shown, List<String> warnings) {
         List<String> lines = new ArrayList<>(significant.isEmpty() ? findings() : List.of());
         if (shown.stream().anyMatch(significant::containsColumn)) {
             lines.add("in brackets: a significant difference from " + Wrapping.oneLine(comparison.first())
                     + ", paired by seed");
         }
-        List<String> others = measures().stream()
-                .filter(metric -> !shown.contains(metric) && significant.containsColumn(metric))
-                .map(labels::title)
-                .toList();
-        if (!others.isEmpty()) {
-            lines.add("significant differences that the table omits: " + String.join(", ", others));
+        if (!shown.containsAll(significant.columnKeySet())) {
+            lines.add("the details have significant differences in other metrics");
         }
-        summary.answer(lines).notes(warnings());
+        summary.answer(lines).notes(warnings(), Warnings.lines(warnings));
     }
 
     List<String> measures() {
@@ -303,7 +316,6 @@ public final class ComparisonReport {
     }
 
     private String[] row(Difference difference) {
-        Double relative = difference.relative();
         Double effect = difference.effect();
         Double pairing = difference.pairing();
         List<String> row = new ArrayList<>();
@@ -313,12 +325,7 @@ public final class ComparisonReport {
         row.add(difference.firstEstimate().meanText(Numbers::of));
         row.add(difference.otherEstimate().meanText(Numbers::of));
         row.add(Numbers.interval(difference.difference()));
-        row.add(
-                relative == null
-                        ? ""
-                        : difference
-                                .difference()
-                                .meanText(mean -> String.format(Locale.ROOT, "%+,.1f", 100 * relative)));
+        row.add(Numbers.percent(difference, percent -> String.format(Locale.ROOT, "%+,.1f", percent)));
         row.add(bar(difference));
         row.add(effect == null ? "" : String.format(Locale.ROOT, "%+,.2f", effect));
         row.add(difference.hasTest() ? Numbers.probability(difference.probability()) : ReportNumbers.NONE);

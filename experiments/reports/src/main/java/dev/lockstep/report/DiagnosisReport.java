@@ -84,6 +84,7 @@ public final class DiagnosisReport {
         List<Row> rows = rows();
         if (arms.isEmpty() || arms.get(0).violations() == 0) {
             outcome.summary()
+                    .showing(GoalText.metrics(diagnosis.goal()))
                     .answer(conclusion(rows.get(0)))
                     .answer(table(rows))
                     .answer(legend(rows));

@@ -6,6 +6,7 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.store.ShellWords;
 import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.EstimateText;
+import dev.lockstep.sweep.RunFigures;
 import dev.lockstep.threshold.ThresholdMeasure;
 import dev.lockstep.tuning.Goal;
 import dev.lockstep.tuning.Hints;
@@ -25,6 +26,12 @@ final class GoalText {
     /** Returns the goal as an instruction, such as {@code maximize throughput}. */
     static String of(Goal goal) {
         return (goal.isMaximized() ? "maximize " : "minimize ") + goal.name();
+    }
+
+    /** Returns the metrics that a table of the goal's values shows. */
+    static List<String> metrics(Goal goal) {
+        ThresholdMeasure measure = goal.measure();
+        return List.of(measure == null ? RunFigures.OPERATIONS_PER_SECOND : measure.figure());
     }
 
     static MetricLabel label(Goal goal, Scenario scenario) {
@@ -56,11 +63,10 @@ final class GoalText {
     /** Paired runs can resolve far less than 0.1 %, which no decision depends on. */
     private static Estimate inPermille(Estimate gain) {
         Double halfWidth = gain.halfWidth();
-        return new Estimate(
-                        gain.runs(),
-                        inPermille(gain.mean()),
-                        null,
-                        halfWidth == null ? null : (Double) inPermille(halfWidth))
+        double rounded = inPermille(gain.mean());
+        // nothing falls by more than 100 %, so a bound stops short of it
+        double mean = gain.bound() != null && Math.abs(rounded) == 1 ? 0.999 * rounded : rounded;
+        return new Estimate(gain.runs(), mean, null, halfWidth == null ? null : (Double) inPermille(halfWidth))
                 .marked(gain.bound(), gain.unreliable());
     }
 

@@ -44,7 +44,7 @@ final class MetricTable {
             table.figures(labels.title(metric), rows, row -> text(row, metric) + suffix.apply(row.cell(), metric));
         }
         table.optionalText("caveat", rows, row -> runs.marks(row.cell()));
-        summary.answer(table).answer(legend());
+        summary.showing(metrics).answer(table).answer(legend());
     }
 
     private void addCount(TextTable table, String header, ToLongFunction<CellResult> count) {

@@ -43,6 +43,10 @@ public final class NoteReport {
 
     /** Returns a line for each note. */
     public List<String> notes() {
+        return notes(ShownMetrics.ALL);
+    }
+
+    List<String> notes(ShownMetrics shown) {
         List<String> lines = new ArrayList<>();
         for (Kind kind : Kind.values()) {
             if (kind == Kind.SCENARIO) {
@@ -58,7 +62,7 @@ public final class NoteReport {
             }
             List<Count> notes =
                     counts.notes().stream().filter(note -> note.kind() == kind).toList();
-            notes.stream().limit(MAX_NOTES_OF_A_KIND).forEach(note -> lines.add(NoteText.PREFIX + text(note)));
+            notes.stream().limit(MAX_NOTES_OF_A_KIND).forEach(note -> lines.add(NoteText.PREFIX + text(note, shown)));
             if (notes.size() > MAX_NOTES_OF_A_KIND) {
                 lines.add(NoteText.PREFIX + ReportNumbers.counted(notes.size() - MAX_NOTES_OF_A_KIND, "more note")
                         + " omitted");
@@ -101,14 +105,14 @@ public final class NoteReport {
     private Map<String, Object> toJson(Count note) {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("kind", note.kind());
-        json.put("text", text(note));
+        json.put("text", text(note, ShownMetrics.ALL));
         json.put("runs", note.cells().size());
         json.put("ofRuns", counts.runs().size());
         json.put("runsByCell", Maps.toMap(note.cells().elementSet(), note.cells()::count));
         return json;
     }
 
-    private String text(Count note) {
+    private String text(Count note, ShownMetrics shown) {
         String runs = note.cells().size() == counts.runs().size()
                 ? " in " + ReportNumbers.counted(note.cells().size(), "run")
                 : CellRuns.text(note.cells().elementSet().stream()
@@ -119,7 +123,7 @@ public final class NoteReport {
                         .toList());
         double highest = note.values().getMax();
         return NoteText.text(
-                new RunNote(note.kind(), note.subject(), highest), note.values().getMin() < highest, runs);
+                new RunNote(note.kind(), note.subject(), highest), note.values().getMin() < highest, runs, shown);
     }
 
     List<Fact> facts() {

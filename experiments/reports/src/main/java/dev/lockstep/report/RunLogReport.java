@@ -53,7 +53,7 @@ final class RunLogReport {
             addNotRun(summary);
         }
         log.whyUnsaved().ifPresent(reason -> summary.findings(List.of("no capsule: " + reason)));
-        summary.thresholds(log.thresholds()).notes(notes.notes());
+        summary.thresholds(log.thresholds()).notesOf(notes::notes);
     }
 
     /** Counts the {@link IdleChecks}, and names the others. All are named if they explain why nothing was checked in a run. */

@@ -84,7 +84,7 @@ public record RunSummary(@Nullable Scenario scenario, RunResult result, RunDetai
     public Outcome withVerdict(Outcome content, RunLog log) {
         content.summary()
                 .violations(result.violations().stream().map(Violation::text).toList())
-                .notes(NoteText.lines(result))
+                .notesOf(shown -> NoteText.lines(result, shown))
                 .notes(FaultNotes.of(result.faults()));
         if (scenario != null) {
             content.summary().notes(SweepLines.notes(List.of(scenario)));
@@ -113,6 +113,9 @@ public record RunSummary(@Nullable Scenario scenario, RunResult result, RunDetai
             }
         }
         boolean showsClients = !metrics.onlyAcceptsItems();
+        if (!showsClients) {
+            summary.showing(metrics.leading());
+        }
         summary.textOnly(GAP).textOnly(facts(result, showsClients)).textOnly(outcomes(result));
         if (scenario != null) {
             addSelected(summary, metrics, MetricSelection.of(scenario).names());

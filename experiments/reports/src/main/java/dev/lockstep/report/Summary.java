@@ -21,6 +21,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
@@ -67,6 +68,11 @@ public final class Summary {
     private final List<Block> answer = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
     private final List<Fact> footer = new ArrayList<>();
+
+    /** The notes of a summary that no details follow. */
+    private final List<String> notesAlone = new ArrayList<>();
+
+    private ShownMetrics shown = ShownMetrics.ALL;
 
     /** The findings as a page shows them. */
     private final List<Block> findingBlocks = new ArrayList<>();
@@ -162,10 +168,28 @@ public final class Summary {
 
     /** Adds notes, the most important first. Each begins with its label, such as {@code note:}. */
     public Summary notes(List<String> lines) {
-        lines.stream()
-                .map(Wrapping::oneLine)
-                .filter(line -> !notes.contains(line))
-                .forEach(notes::add);
+        return notes(lines, lines);
+    }
+
+    /** Adds the notes of the full output, and those of a summary alone, which remark only on the metrics that it shows. */
+    Summary notes(List<String> full, List<String> alone) {
+        addNew(full, notes);
+        addNew(alone, notesAlone);
+        return this;
+    }
+
+    /** Adds the notes of runs. The table must have been added. */
+    Summary notesOf(Function<ShownMetrics, List<String>> wording) {
+        return notes(wording.apply(ShownMetrics.ALL), wording.apply(shown));
+    }
+
+    private static void addNew(List<String> lines, List<String> to) {
+        lines.stream().map(Wrapping::oneLine).filter(line -> !to.contains(line)).forEach(to::add);
+    }
+
+    /** Declares the metrics of the table. */
+    Summary showing(List<String> metrics) {
+        shown = ShownMetrics.of(metrics);
         return this;
     }
 
@@ -222,9 +246,10 @@ public final class Summary {
         lines.addAll(linesOf(answer.subList(0, excerpt.position), layout));
         lines.addAll(wrapped(excerpt.lines.apply(shownItems), layout));
         lines.addAll(linesOf(answer.subList(excerpt.position, answer.size()), layout));
-        lines.addAll(wrapped(first(notes, shownNotes, "notes        ", where), layout));
+        List<String> listed = layout == Layout.LEADING ? notes : notesAlone;
+        lines.addAll(wrapped(first(listed, shownNotes, "notes        ", where), layout));
         lines.addAll(wrapped(TextWriter.lines(new Facts(footer)), layout));
-        if (layout != Layout.LEADING && notes.size() <= shownNotes) {
+        if (layout != Layout.LEADING && listed.size() <= shownNotes) {
             lines.add(Wrapping.labelled("more", more + " adds the details and the outcome of each check"));
         }
         return withSingleGaps(lines);

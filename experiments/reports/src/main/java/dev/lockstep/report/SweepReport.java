@@ -7,6 +7,7 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.runlog.RunLog;
 import dev.lockstep.sweep.CellResult;
 import dev.lockstep.sweep.FailedRun;
+import dev.lockstep.sweep.SweepMetrics;
 import dev.lockstep.sweep.SweepResult;
 import dev.lockstep.threshold.Thresholds;
 import java.io.PrintStream;
@@ -82,7 +83,7 @@ public final class SweepReport {
                         (cell, metric) -> control.map(report ->
                                         report.suffix(metric, ControlComparison.name(result.plan(), cell), Map.of()))
                                 .orElse(""));
-        control.ifPresent(report -> report.explain(outcome.summary(), measures, labels));
+        control.ifPresent(report -> report.explain(outcome.summary(), measures, controlWarnings()));
         if (result.plan().cells().stream().allMatch(cell -> cell.scenario().clients() == 0)
                 && measures.stream().noneMatch(result.metrics().headlines()::contains)) {
             outcome.summary().answer(List.of("no clients, so neither throughput nor latency"));
@@ -92,6 +93,12 @@ public final class SweepReport {
         details.section("Metrics").charts(() -> measures.isEmpty() ? List.of() : List.of(labels.glossary(measures)));
         details.gap().cost(SweepLines.costFacts("sweep", result, workers, wallSeconds, totalCpuSeconds));
         return outcome;
+    }
+
+    private List<String> controlWarnings() {
+        return analysis == null
+                ? List.of()
+                : analysis.controlWarnings(SweepMetrics.warnedAbout(measures, SweepMetrics.byProtocol(result.plan())));
     }
 
     private List<SweepParts.Part> parts(UnaryOperator<String> naming) {

@@ -143,7 +143,7 @@ public record TrialsSummary(@Nullable Scenario scenario, TrialsReport report, Li
             }
             table.row(row.toArray(String[]::new));
         });
-        summary.answer(table).answer(EstimateText.legend(means));
+        summary.showing(List.copyOf(shown.keySet())).answer(table).answer(EstimateText.legend(means));
     }
 
     /** Returns the values of the headline metrics with their marks, which a {@link Spread} lacks. */

@@ -136,6 +136,7 @@ public final class TuningReport {
             List<Integer> numbers = Stream.concat(Stream.of(0), shown.stream().map(Step::number))
                     .toList();
             outcome.summary()
+                    .showing(GoalText.metrics(tuning.plan().goal()))
                     .answer(new Facts(facts(limits)))
                     .answer(table(shown, true).optionalText("caveat", numbers, marks::apply))
                     .answer(legend(shown));

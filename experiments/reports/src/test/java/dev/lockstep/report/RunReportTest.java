@@ -38,11 +38,11 @@ class RunReportTest {
     void dropsAtAFullNicQueueAreNoted() {
         String yaml = "{protocol: pbft, network: {ordering: DATAGRAM, bandwidth: {queue: SIZE}}, duration: 1100ms}";
 
-        assertThat(NoteText.lines(Runner.run(Scenario.fromYaml(yaml.replace("SIZE", "500B")), 1)))
+        assertThat(NoteText.lines(Runner.run(Scenario.fromYaml(yaml.replace("SIZE", "500B")), 1), ShownMetrics.ALL))
                 .singleElement()
                 .asString()
                 .contains("network.bandwidth.queue");
-        assertThat(NoteText.lines(Runner.run(Scenario.fromYaml(yaml.replace("SIZE", "1MB")), 1)))
+        assertThat(NoteText.lines(Runner.run(Scenario.fromYaml(yaml.replace("SIZE", "1MB")), 1), ShownMetrics.ALL))
                 .isEmpty();
     }
 
