@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The {@link RepairTimeout} grows with the rounds of requests, until a slot commits without one, so a slow or
  * overloaded cluster gets few. Once it reaches the status interval, {@link MessageRetransmission} works alone.
+ *
+ * <p>A slot is overdue after twice the usual time, or more if that time varies. A replica whose log is full requests
+ * checkpoints after the same timeout. A peer's commit that arrives without its prepare suggests loss.
  */
 final class GapRepair {
 

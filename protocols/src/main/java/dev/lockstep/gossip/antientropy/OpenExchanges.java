@@ -6,7 +6,11 @@ import dev.lockstep.node.RuntimeFeature;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A replica's own unfinished exchanges. One opens with the first response, so an unreachable peer delays nothing. */
+/**
+ * A replica's own unfinished exchanges. One opens with the first response, so an unreachable peer delays nothing.
+ *
+ * <p>In each period, the replica asks whether the peer has more to send, and it gives up after ten silent periods.
+ */
 final class OpenExchanges {
     /** An exchange is abandoned if its peer has been silent for more periods than this. */
     static final int SILENT_PERIODS = 10;

@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  * <p>The wait is as long as the quorum took, which scales with distance and queueing. It is also at least twice as
  * long as recent full results took to follow their digests, which scales with the size of results. It
  * starts again if the replier is still sending replies to earlier requests.
+ *
+ * <p>The shortest wait is 5 ms, or 150 ms for the client's first large result. The client then requests the result from one
+ * other replica. An unordered read whose replies differ is ordered after the same wait.
  */
 final class MissingResults {
 

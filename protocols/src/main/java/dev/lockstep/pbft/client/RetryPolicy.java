@@ -12,6 +12,9 @@ import dev.lockstep.flow.Allowance;
  * so overtakes all others, or the backups that wait for it replace the primary.
  *
  * <p>With large values, a client waits up to four timeouts between probes, and only one backup relays them.
+ *
+ * <p>The budget is 128 requests for all clients together. A request is also retransmitted if its result is missing, or the
+ * primary has changed.
  */
 final class RetryPolicy {
 
