@@ -1,8 +1,10 @@
 package dev.lockstep.comparison;
 
+import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.StoredMetric;
 import dev.lockstep.metric.WindowMetrics;
 import dev.lockstep.protocol.Metric;
+import dev.lockstep.scenario.NewerMetrics;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,6 +13,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Keeps a change in the definition of a metric from appearing as a difference between two stored sweeps. */
 final class Redefinitions {
@@ -33,6 +36,20 @@ final class Redefinitions {
         arm = other.folder().toString();
         usesWholeRuns = first.sweep().predatesWindow() != other.sweep().predatesWindow();
         isSameVersion = first.sweep().hasReleaseOf(other.sweep());
+    }
+
+    /** Excludes a name that is the user's in one sweep, and a built-in metric in the other. */
+    void addMeanings(MetricRegistry first, MetricRegistry other) {
+        for (String name : NewerMetrics.NAMES) {
+            if (Stream.of(first, other)
+                            .flatMap(side -> side.find(name).stream())
+                            .map(NewerMetrics::yields)
+                            .distinct()
+                            .count()
+                    > 1) {
+                added.put(name, false);
+            }
+        }
     }
 
     /** Returns the values of a run of one side, in the definitions that both sides have. */

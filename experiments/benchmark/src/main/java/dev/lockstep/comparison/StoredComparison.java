@@ -170,9 +170,15 @@ public final class StoredComparison {
 
     private void expect(StoredSide.Key key, JsonNode inFirst, JsonNode inOther) {
         paired.expect(key.parameters(), 1, inFirst, inOther);
-        for (JsonNode scenario : List.of(inFirst, inOther)) {
-            byProtocol.computeIfAbsent(scenario.path("protocol").asText(), name -> MetricRegistry.ofStored(scenario));
-        }
+        redefinitions.addMeanings(metricsOf(first, inFirst), metricsOf(other, inOther));
+    }
+
+    private MetricRegistry metricsOf(StoredSide side, JsonNode scenario) {
+        return byProtocol
+                .computeIfAbsent(scenario.path("protocol").asText(), name -> MetricRegistry.ofStored(scenario))
+                .with(side.sweep().added().stream()
+                        .map(StoredMetric::description)
+                        .toList());
     }
 
     /** Returns the metrics of a run, deriving the outcome fractions that older sweeps did not store. */

@@ -2,6 +2,7 @@ package dev.lockstep.sweep;
 
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.node.Internal;
+import dev.lockstep.scenario.NewerMetrics;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.store.Capsule;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,10 @@ public record SweepRun(
         @Nullable Capsule capsule,
         int worker,
         @Nullable HeapUse heap) {
+
+    public SweepRun {
+        result = NewerMetrics.withoutYielded(cell.scenario(), result);
+    }
 
     /** Creates a run without heap samples. */
     public SweepRun(int index, Cell cell, RunResult result, FaultPlan faults, @Nullable Capsule capsule, int worker) {

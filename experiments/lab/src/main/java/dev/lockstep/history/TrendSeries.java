@@ -10,6 +10,7 @@ import dev.lockstep.metric.StoredMetric;
 import dev.lockstep.metric.WindowMetrics;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.recording.RunLine;
+import dev.lockstep.scenario.NewerMetrics;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -61,12 +62,18 @@ final class TrendSeries {
     private final MetricRegistry metrics;
     private final SortedMap<String, List<Batch>> periods = new TreeMap<>();
     private final Batch latest;
+    private final List<String> takenNames;
     private final Set<String> redefined = new TreeSet<>();
 
     /** Creates a series. For the probes of a search, a period's value is the best one rather than the mean. */
     TrendSeries(List<Batch> batches, MetricRegistry metrics, boolean isSearch) {
         this.isSearch = isSearch;
-        this.metrics = metrics.with(addedMetrics(batches))
+        Collection<Metric> added = addedMetrics(batches);
+        takenNames = added.stream()
+                .map(Metric::name)
+                .filter(NewerMetrics.NAMES::contains)
+                .toList();
+        this.metrics = metrics.with(added)
                 .withReported(batches.stream()
                         .flatMap(batch -> batch.values().keySet().stream())
                         .toList());
@@ -194,6 +201,15 @@ final class TrendSeries {
      * 0 for an unmeasured value.
      */
     private boolean isComparable(Batch batch, Metric metric, Values values) {
+        if (takenNames.contains(metric.name())) {
+            // a run that did not add the user's metric has the built-in one
+            return values.runs()
+                    <= batch.values().entrySet().stream()
+                            .filter(entry -> entry.getKey().startsWith(RunLine.ADDED)
+                                    && entry.getKey().endsWith("." + metric.name()))
+                            .mapToLong(entry -> entry.getValue().runs())
+                            .sum();
+        }
         boolean mayBePlaceholder = batch.revision() == 0
                 && values.min() == 0
                 && !metric.absence().isEmpty()

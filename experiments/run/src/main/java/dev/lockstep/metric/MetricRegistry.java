@@ -14,6 +14,7 @@ import dev.lockstep.protocol.Protocol;
 import dev.lockstep.protocol.SpreadMetrics;
 import dev.lockstep.scenario.Deployment;
 import dev.lockstep.scenario.MetricSelection;
+import dev.lockstep.scenario.NewerMetrics;
 import dev.lockstep.scenario.ProcessMetric;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.RunResult;
@@ -32,6 +33,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The metrics that a run can report: those common to all protocols, followed by those of {@link Protocol#metrics}.
@@ -66,14 +68,25 @@ public final class MetricRegistry {
     public static MetricRegistry of(Scenario scenario) {
         Deployment<?> deployment = scenario.deployment();
         Set<String> names = scenario.measureNames();
-        return COMMON.with(registered(deployment.protocol()).stream()
+        List<Metric> registered = registered(deployment.protocol());
+        return COMMON.with(registered.stream()
                         .map(metric -> scenario.groups() > 1 ? grouped(metric) : metric)
                         .toList())
                 .with(scenario.clients() == 0 ? List.of() : ofPhases(deployment))
                 .with(names.contains(NodeFailureMeasure.NAME) ? List.of(CommonMetrics.NODE_FAILURES) : List.of())
                 .with(scenario.churn() == null ? List.of() : CommonMetrics.OF_CHURN)
                 .withReported(names)
+                .with(NewerMetrics.NAMES.stream()
+                        .filter(name ->
+                                names.contains(name) && !spellings(registered).contains(name))
+                        .map(MetricRegistry::unregistered)
+                        .toList())
                 .withAdded(scenario);
+    }
+
+    /** Returns whether a metric has this name or alias, and does not yield it to one of the user's. */
+    boolean reserves(String name) {
+        return find(name).filter(known -> !NewerMetrics.yields(known)).isPresent();
     }
 
     /** Adds the selected metrics, except those whose events the protocol does not have. */
@@ -84,12 +97,16 @@ public final class MetricRegistry {
                 continue;
             }
             for (String name : spellings(List.of(metric))) {
-                if (all.find(name).isPresent() || ResourceMetrics.isResource(name)) {
+                if (all.reserves(name) || ResourceMetrics.isResource(name)) {
                     throw MetricSelection.taken(name);
                 }
             }
             if (MetricSelection.whyAbsent(metric, scenario).isEmpty()) {
                 all = all.with(List.of(metric));
+            } else {
+                Map<String, Metric> rest = new LinkedHashMap<>(all.byName);
+                yieldTo(metric, rest);
+                all = new MetricRegistry(rest);
             }
         }
         return all;
@@ -185,7 +202,9 @@ public final class MetricRegistry {
     }
 
     private static List<Metric> registered(Protocol<?> protocol) {
-        List<Metric> metrics = protocol.metrics();
+        List<Metric> listed = protocol.metrics();
+        List<Metric> metrics =
+                listed.stream().filter(metric -> !isDisplaced(metric, listed)).toList();
         Set<String> seen = new TreeSet<>();
         for (String name : spellings(metrics)) {
             if (!seen.add(name)) {
@@ -215,12 +234,31 @@ public final class MetricRegistry {
                         .toList();
     }
 
-    /** Returns a copy with additional metrics. A metric whose name is already registered is ignored. */
+    /** Returns a copy with additional metrics. A metric whose name is already {@linkplain #reserves reserved} is ignored. */
     @Internal
     public MetricRegistry with(Collection<Metric> metrics) {
         Map<String, Metric> all = new LinkedHashMap<>(byName);
-        metrics.forEach(metric -> all.putIfAbsent(metric.name(), metric));
+        metrics.forEach(metric -> add(metric, all));
         return new MetricRegistry(all);
+    }
+
+    /** Adds a metric, or returns the one of the same rank that already has its name. */
+    private static @Nullable Metric add(Metric metric, Map<String, Metric> all) {
+        yieldTo(metric, all);
+        return isDisplaced(metric, all.values()) ? null : all.putIfAbsent(metric.name(), metric);
+    }
+
+    private static void yieldTo(Metric metric, Map<String, Metric> all) {
+        for (String name : NewerMetrics.NAMES) {
+            if (NewerMetrics.takes(metric, name)) {
+                all.computeIfPresent(name, (same, known) -> NewerMetrics.yields(known) ? null : known);
+            }
+        }
+    }
+
+    private static boolean isDisplaced(Metric metric, Collection<Metric> others) {
+        return NewerMetrics.yields(metric)
+                && others.stream().anyMatch(other -> NewerMetrics.takes(other, metric.name()));
     }
 
     /** Returns a copy that includes the names that runs have reported. Unregistered names get an unknown direction. */
@@ -257,7 +295,7 @@ public final class MetricRegistry {
     public MetricRegistry and(MetricRegistry other) {
         Map<String, Metric> all = new LinkedHashMap<>(byName);
         for (Metric metric : other.all()) {
-            Metric first = all.putIfAbsent(metric.name(), metric);
+            Metric first = add(metric, all);
             if (first != null && first.direction() != metric.direction()) {
                 all.put(
                         first.name(),
@@ -300,7 +338,10 @@ public final class MetricRegistry {
 
     /** Returns the metrics that are not common to all protocols. */
     public List<Metric> specific() {
-        return all().subList(COMMON.byName.size(), byName.size());
+        return all().stream()
+                .filter(metric ->
+                        !COMMON.byName.containsKey(metric.name()) || NewerMetrics.takes(metric, metric.name()))
+                .toList();
     }
 
     /** Returns the names of the {@linkplain Metric#asHeadline headline metrics}, with the common ones first. */

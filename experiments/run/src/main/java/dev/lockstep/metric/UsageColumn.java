@@ -3,6 +3,7 @@ package dev.lockstep.metric;
 import dev.lockstep.measure.UsageGauge;
 import dev.lockstep.measure.UsageGauge.Resource;
 import dev.lockstep.protocol.Metric;
+import dev.lockstep.scenario.NewerMetrics;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -32,7 +33,7 @@ final class UsageColumn {
     }
 
     static @Nullable Resource resourceOf(Metric metric) {
-        if (metric.recipe() != null) {
+        if (metric.recipe() != null || NewerMetrics.takes(metric, metric.name())) {
             return null;
         }
         return switch (metric.name()) {
