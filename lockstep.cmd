@@ -20,6 +20,8 @@ set "BOTH=AggressiveHeap VMOptionsFile XX:Flags @"
 for %%w in (%BOTH% +UseSerialGC +UseParallelGC +UseG1GC +UseZGC +UseShenandoahGC +UseEpsilonGC) do call :clear_if_given %%w COLLECTOR
 for %%w in (%BOTH% -Xmn -Xms -Xmx HeapSize NewSize OldSize NewRatio MaxRAM RAMPercentage RAMFraction) do call :clear_if_given %%w HEAP
 endlocal & set "COLLECTOR=%COLLECTOR%" & set "HEAP=%HEAP%"
+rem The build ends before the optimizing compiler pays off.
+set "MAVEN_OPTS=-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m %MAVEN_OPTS%"
 rem .mvn\jvm.config names a collector, and the JVM rejects two.
 if not defined COLLECTOR set "MAVEN_OPTS=-XX:-UseParallelGC %MAVEN_OPTS%"
 if not exist "%HERE%pom.xml" (
