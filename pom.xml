@@ -440,6 +440,7 @@
           </properties>
           <systemPropertyVariables>
             <test.tries>${test.tries}</test.tries>
+            <java.util.logging.config.file>${maven.multiModuleProjectDirectory}/sim-kernel/src/build/test-logging.properties</java.util.logging.config.file>
           </systemPropertyVariables>
           <includes>
             <include>**/*Test.java</include>
