@@ -4,15 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.google.common.collect.Sets;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.explore.HuntFile;
-import dev.lockstep.metric.MetricRegistry;
-import dev.lockstep.protocol.Metric;
 import dev.lockstep.released.Program.Outcome;
 import dev.lockstep.sampling.SampleSize;
 import dev.lockstep.scenario.ScenarioTree;
@@ -32,7 +28,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -49,10 +44,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Gives generated scenarios to an earlier release and to this code, which must agree if it uses that release's revision. */
+/**
+ * Gives generated scenarios to an earlier release and to this code, which must agree if it uses that release's revision. Every release
+ * writes its stored files again. Only the newest repeats its single runs; those of the others come from {@link Recordings}.
+ */
 @Tag("slow")
 @Tag("full")
 @Tag("releases")
@@ -63,16 +60,10 @@ class ReleaseOracleTest {
     private static final String REVISION = "runtimeRevision";
     private static final int RECORDED_RUNS = 40;
 
-    /** The metrics that a result has outside its measures. */
-    private static final Map<String, String> METRICS_OF_FIELDS = Map.of(
-            "/faultImpacts/recoverySeconds", "recoveryMaxSeconds",
-            "/degradation", "throughputDegradationShare",
-            "/degradation/throughputShare", "throughputDegradationShare",
-            "/degradation/latencyShare", "latencyDegradationShare");
-
     private final String commit;
     private final int firstRevision;
     private final int latestRevision;
+    private final boolean isLive;
 
     @TempDir
     private static Path directory;
@@ -80,22 +71,16 @@ class ReleaseOracleTest {
     private static Program release;
     private static Program current;
 
-    /** The release introduced the revisions from the first to the latest. */
-    ReleaseOracleTest(String commit, int firstRevision, int latestRevision) {
-        this.commit = commit;
-        this.firstRevision = firstRevision;
-        this.latestRevision = latestRevision;
+    ReleaseOracleTest(Release released) {
+        this.commit = released.commit();
+        this.firstRevision = released.firstRevision();
+        this.latestRevision = released.latestRevision();
+        this.isLive = released.isNewest() || Boolean.getBoolean("live");
     }
 
     /** The property {@code release} selects one of them. */
-    static Stream<Arguments> releases() {
-        return Stream.of(
-                        Arguments.of("df2b22c", 1, 4),
-                        Arguments.of("72a7814", 5, 5),
-                        Arguments.of("97b98fb04", 6, 6),
-                        Arguments.of("f70e39b19", 7, 7),
-                        Arguments.of("149ff8f94", 8, 8))
-                .filter(one -> String.valueOf(one.get()[0]).startsWith(System.getProperty("release", "")));
+    static Stream<Release> releases() {
+        return Release.ALL.stream().filter(one -> one.commit().startsWith(System.getProperty("release", "")));
     }
 
     @BeforeAll
@@ -106,8 +91,8 @@ class ReleaseOracleTest {
     }
 
     @BeforeParameterizedClassInvocation
-    static void startRelease(String commit) throws IOException {
-        Path classPath = Path.of(System.getProperty("releases"), commit, "target/lockstep/class-path");
+    static void startRelease(Release released) throws IOException {
+        Path classPath = Path.of(System.getProperty("releases"), released.commit(), "target/lockstep/class-path");
         release = new Program(Files.readString(classPath).strip(), directory, Duration.ofMinutes(2));
     }
 
@@ -134,22 +119,35 @@ class ReleaseOracleTest {
 
     @Test
     void aScenarioWithARevisionGivesTheRunOfItsRelease() throws Exception {
-        List<String> sample = new ArrayList<>();
-        forScenarios(500, (scenario, seed) -> {
-            int older = (int) (seed / 2 % (latestRevision - firstRevision + 1));
-            String yaml = save(seed, scenario.put(REVISION, latestRevision - (seed % 2 == 0 ? older : 0)));
-            String command = "run " + yaml + " --json --parallel 1 --seed " + seed;
-            Outcome before = release.execute(command);
-            if (!before.hasVerdict()) {
-                return Optional.empty();
-            }
-            if (sample.size() < RECORDED_RUNS && !scenario.path("options").has("jars")) {
-                sample.add(seed + " " + before.json().path("fingerprint").asText() + " " + before.exitCode() + " "
-                        + scenario);
-            }
-            return Optional.of(() -> assertSameRun(before, current.execute(command)));
-        });
-        Files.write(Path.of("target", "runs-" + commit + ".txt"), sample);
+        List<ReleasedRun> runs = forRuns(
+                "sparse",
+                SparseScenarios::generate,
+                500,
+                this::runWithOwnRevision,
+                run -> run.assertRepeatedBy(current.execute(runCommand(run.seed(), run.scenario()) + " --parallel 1")));
+        if (isLive) {
+            Files.write(
+                    Recordings.NEW.directory().resolve("runs-" + commit + ".txt"),
+                    runs.stream()
+                            .filter(run -> !run.tree().path("options").has("jars"))
+                            .limit(RECORDED_RUNS)
+                            .map(run ->
+                                    run.seed() + " " + run.fingerprint() + " " + run.exitCode() + " " + run.scenario())
+                            .toList());
+        }
+    }
+
+    private Optional<ReleasedRun> runWithOwnRevision(ObjectNode scenario, long seed) throws IOException {
+        int older = (int) (seed / 2 % (latestRevision - firstRevision + 1));
+        String json = scenario.put(REVISION, latestRevision - (seed % 2 == 0 ? older : 0))
+                .toString();
+        return Optional.of(release.execute(runCommand(seed, json) + " --parallel 1"))
+                .filter(Outcome::hasVerdict)
+                .map(outcome -> ReleasedRun.of(seed, json, "", outcome));
+    }
+
+    private static String runCommand(long seed, String scenario) throws IOException {
+        return "run " + save(seed, scenario) + " --json --seed " + seed;
     }
 
     @Test
@@ -157,52 +155,58 @@ class ReleaseOracleTest {
         assumeTrue(
                 latestRevision >= 6,
                 "earlier releases took a lower bound for the value, and so met bounds that they could not show");
-        forScenarios(100, (scenario, seed) -> {
-            String command = "sweep " + save(seed, GenerousBounds.withoutFaults(scenario)) + " --seeds " + seed;
-            if (release.execute(command + " --out sweep-" + seed).exitCode() != 0) {
-                return Optional.empty();
+        forRuns("bounds", SparseScenarios::generate, 100, ReleaseOracleTest::runWithGenerousBounds, run -> {
+            String command = "sweep " + save(run.seed(), run.scenario()) + " --seeds " + run.seed();
+            String out = "sweep-current-" + run.seed();
+            Outcome unbounded = current.execute(command + " --out " + out);
+            assertThat(unbounded.exitCode()).as(unbounded.err()).isZero();
+            StoredRun rerun = runs(directory.resolve(out)).get(0);
+            for (String options : List.of(
+                    run.thresholds() + " --set " + REVISION + "=" + latestRevision,
+                    GenerousBounds.forAnotherRun(run.thresholds(), run.tree(), rerun))) {
+                Outcome now = current.execute(command + options + " --json");
+                assertThat(now.exitCode()).as("%s: %s", options, now.err()).isZero();
             }
-            String bounds = GenerousBounds.options(
-                    runs(directory.resolve("sweep-" + seed)).get(0));
-            if (bounds.isEmpty() || release.execute(command + bounds).exitCode() != 0) {
-                return Optional.empty();
-            }
-            return Optional.of(() -> {
-                String out = "sweep-current-" + seed;
-                Outcome unbounded = current.execute(command + " --out " + out);
-                assertThat(unbounded.exitCode()).as(unbounded.err()).isZero();
-                StoredRun rerun = runs(directory.resolve(out)).get(0);
-                for (String options : List.of(
-                        bounds + " --set " + REVISION + "=" + latestRevision,
-                        GenerousBounds.forAnotherRun(bounds, scenario, rerun))) {
-                    Outcome now = current.execute(command + options + " --json");
-                    assertThat(now.exitCode()).as("%s: %s", options, now.err()).isZero();
-                }
-            });
         });
+    }
+
+    private static Optional<ReleasedRun> runWithGenerousBounds(ObjectNode scenario, long seed) throws IOException {
+        String json = GenerousBounds.withoutFaults(scenario).toString();
+        String command = "sweep " + save(seed, json) + " --seeds " + seed;
+        if (release.execute(command + " --out sweep-" + seed).exitCode() != 0) {
+            return Optional.empty();
+        }
+        String bounds =
+                GenerousBounds.options(runs(directory.resolve("sweep-" + seed)).get(0));
+        if (bounds.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(release.execute(command + bounds + " --json"))
+                .filter(outcome -> outcome.exitCode() == 0)
+                .map(outcome -> ReleasedRun.of(seed, json, bounds, outcome));
     }
 
     @Test
     void aRunThatPassedOnASlowOrLossyNetworkStillPasses() throws Exception {
         assumeMeasurementWindow();
-        forScenarios(SlowNetworks::generate, 200, (scenario, seed) -> {
-            String command = "run " + save(seed, scenario.put(REVISION, latestRevision)) + " --json --seed " + seed;
-            Outcome before = release.execute(command);
-            if (!hasPassed(before)) {
-                return Optional.empty();
+        forRuns("slow", SlowNetworks::generate, 200, this::runIfPassing, run -> {
+            Outcome now = current.execute(runCommand(run.seed(), run.scenario()));
+            run.assertRepeatedBy(now);
+            if (!hasPassed(now)) {
+                System.out.println("lost pass of " + label(run.seed(), run.scenario()) + "\n  "
+                        + now.json().path("undecided"));
+                assertThat(SlowNetworks.mayBeUndecided(run.tree(), now.json()))
+                        .as("may be undecided")
+                        .isTrue();
             }
-            return Optional.of(() -> {
-                Outcome now = current.execute(command);
-                assertSameRun(before, now);
-                if (!hasPassed(now)) {
-                    System.out.println("lost pass of " + commit + ": seed " + seed + " " + scenario + "\n  "
-                            + now.json().path("undecided"));
-                    assertThat(SlowNetworks.mayBeUndecided(scenario, now.json()))
-                            .as("may be undecided")
-                            .isTrue();
-                }
-            });
         });
+    }
+
+    private Optional<ReleasedRun> runIfPassing(ObjectNode scenario, long seed) throws IOException {
+        String json = scenario.put(REVISION, latestRevision).toString();
+        return Optional.of(release.execute(runCommand(seed, json)))
+                .filter(ReleaseOracleTest::hasPassed)
+                .map(outcome -> ReleasedRun.of(seed, json, "", outcome));
     }
 
     @Test
@@ -281,6 +285,14 @@ class ReleaseOracleTest {
 
     @Test
     void aBuiltInScenarioWithARevisionGivesTheRunOfItsRelease() throws IOException {
+        String options = " --seeds 1 --json --set eventLimit=200000 --set runtimeRevision=" + latestRevision;
+        for (ReleasedRun run : isLive ? runBuiltInScenarios(options) : Recordings.COMMITTED.read(fileOf("built-in"))) {
+            run.assertRepeatedBy(current.execute("sweep " + run.scenario() + options));
+        }
+    }
+
+    private List<ReleasedRun> runBuiltInScenarios(String options) throws IOException {
+        List<ReleasedRun> runs = new ArrayList<>();
         for (String name : List.of(
                 "raft-across-regions",
                 "raft-under-faults",
@@ -293,10 +305,10 @@ class ReleaseOracleTest {
                 "pbft-byzantine",
                 "gossip-swim-under-faults",
                 "gossip-anti-entropy-under-faults")) {
-            String command = "sweep " + name + " --seeds 1 --json --set eventLimit=200000 --set runtimeRevision="
-                    + latestRevision;
-            assertSameRun(release.execute(command), current.execute(command));
+            runs.add(ReleasedRun.of(1, name, "", release.execute("sweep " + name + options)));
         }
+        Recordings.NEW.write(fileOf("built-in"), runs);
+        return runs;
     }
 
     @Test
@@ -380,6 +392,57 @@ class ReleaseOracleTest {
         void run() throws IOException;
     }
 
+    private interface RunSource {
+        /** Returns the release's run, or nothing if the scenario does not count. */
+        Optional<ReleasedRun> run(ObjectNode scenario, long seed) throws IOException;
+    }
+
+    private interface RunCheck {
+        void check(ReleasedRun run) throws IOException;
+    }
+
+    /** Checks this code against the runs of a recording, or against new runs, which it records. */
+    private List<ReleasedRun> forRuns(
+            String recording, LongFunction<ObjectNode> generator, int fullSample, RunSource source, RunCheck check)
+            throws Exception {
+        if (!isLive) {
+            return forRecordedRuns(recording, fullSample, check);
+        }
+        List<ReleasedRun> runs = new ArrayList<>();
+        try {
+            forScenarios(generator, fullSample, (scenario, seed) -> {
+                Optional<ReleasedRun> counted = source.run(scenario, seed);
+                counted.ifPresent(runs::add);
+                return counted.map(run -> () -> check.check(run));
+            });
+        } finally {
+            Recordings.NEW.write(fileOf(recording), runs);
+        }
+        return runs;
+    }
+
+    private List<ReleasedRun> forRecordedRuns(String recording, int fullSample, RunCheck check) throws IOException {
+        List<ReleasedRun> runs = Recordings.COMMITTED.read(fileOf(recording));
+        assertThat(runs.size()).as("the runs in %s", fileOf(recording)).isEqualTo(fullSample);
+        int wanted = SampleSize.scaled(fullSample);
+        List<Long> differences = new ArrayList<>();
+        for (ReleasedRun run : runs.subList(0, Math.min(wanted, fullSample))) {
+            if (!passes(() -> check.check(run), label(run.seed(), run.scenario()))) {
+                differences.add(run.seed());
+            }
+        }
+        assertNoneDiffers(differences, wanted);
+        return runs;
+    }
+
+    private String fileOf(String recording) {
+        return recording + "-" + commit + ".jsonl.gz";
+    }
+
+    private String label(long seed, String scenario) {
+        return commit + " seed " + seed + " " + scenario;
+    }
+
     private void forScenarios(int fullSample, Comparison comparison) throws Exception {
         forScenarios(SparseScenarios::generate, fullSample, comparison);
     }
@@ -398,7 +461,7 @@ class ReleaseOracleTest {
                 ObjectNode scenario = generator.apply(seed);
                 Optional<Check> check = runRelease(comparison, scenario, seed);
                 if (check.isPresent()) {
-                    String label = commit + " seed " + seed + " " + scenario;
+                    String label = label(seed, scenario.toString());
                     agreements.put(seed, checker.submit(() -> passes(check.get(), label)));
                 }
             }
@@ -412,6 +475,10 @@ class ReleaseOracleTest {
                 differences.add(agreement.getKey());
             }
         }
+        assertNoneDiffers(differences, wanted);
+    }
+
+    private void assertNoneDiffers(List<Long> differences, int wanted) {
         assertThat(differences)
                 .as("the seeds, among %d, that differ from %s as printed above", wanted, commit)
                 .isEmpty();
@@ -444,65 +511,13 @@ class ReleaseOracleTest {
     }
 
     private static String save(long seed, JsonNode scenario) throws IOException {
+        return save(seed, scenario.toString());
+    }
+
+    private static String save(long seed, String scenario) throws IOException {
         String name = "scenario-" + seed + ".yaml";
-        Files.writeString(directory.resolve(name), scenario.toString());
+        Files.writeString(directory.resolve(name), scenario);
         return name;
-    }
-
-    private static void assertSameRun(Outcome before, Outcome now) {
-        assertThat(now.hasVerdict()).as(now.err()).isTrue();
-        JsonNode expected = before.json();
-        JsonNode actual = now.json();
-        assertThat(now.exitCode())
-                .as("exit code: %s, now %s", expected.path("violations"), actual.path("violations"))
-                .isEqualTo(before.exitCode());
-        assertThat(actual.path("fingerprint").asText())
-                .isNotEmpty()
-                .isEqualTo(expected.path("fingerprint").asText());
-        if (before.exitCode() == 1 && expected.get("verdicts") instanceof ObjectNode verdicts) {
-            // its only key is the check that found the failure first
-            verdicts.removeAll();
-        }
-        if (expected.get("caveats") instanceof ArrayNode caveats) {
-            // the internal data of the notes, which follow the current definitions
-            caveats.removeAll();
-        }
-        if (expected.get("undecided") instanceof ArrayNode undecided
-                && actual.path("undecided").isEmpty()) {
-            // progress can now pass where it was undecided, and an empty list has no fields
-            undecided.removeIf(part -> part.path("check").asText().equals("progress"));
-        }
-        if (expected.at("/window/includesStartup").asBoolean()
-                && actual.at("/window/wholeRun").asBoolean()) {
-            // the window had only requests of the start-up, which the current definition omits
-            ((ObjectNode) expected).putObject("window");
-        }
-        if (expected.at("/window/includesStartup").asBoolean()
-                && actual.at("/window/requests/operations/succeeded").asLong(-1) == 0) {
-            // only requests of the start-up succeeded, so no phases or costs per operation remain
-            ((ObjectNode) expected).putObject("window");
-            ((ObjectNode) expected).putArray("phases");
-        }
-        assertThat(Sets.difference(fieldNames(expected, ""), fieldNames(actual, "")))
-                .as("missing fields")
-                .allMatch(ReleaseOracleTest::mayHaveNoValue);
-    }
-
-    /** Returns whether a field is a metric that still exists, but that is absent from some runs, which a correction may change. */
-    private static boolean mayHaveNoValue(String path) {
-        String name = METRICS_OF_FIELDS.getOrDefault(path, path.replaceFirst(".*/measures/([^/]*).*", "$1"));
-        Metric metric = MetricRegistry.describe(name);
-        return metric.direction() != Metric.Direction.UNKNOWN
-                && !metric.absence().isEmpty();
-    }
-
-    private static Set<String> fieldNames(JsonNode node, String path) {
-        Set<String> names = new TreeSet<>(List.of(path));
-        if (node.isArray()) {
-            node.forEach(element -> names.addAll(fieldNames(element, path)));
-        }
-        node.properties().forEach(field -> names.addAll(fieldNames(field.getValue(), path + "/" + field.getKey())));
-        return names;
     }
 
     private static List<String> fingerprints(Path sweep) {
