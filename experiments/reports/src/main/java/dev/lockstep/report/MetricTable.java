@@ -1,5 +1,6 @@
 package dev.lockstep.report;
 
+import dev.lockstep.metric.MixedPeriods;
 import dev.lockstep.runlog.RunLog;
 import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.CellResult;
@@ -76,6 +77,7 @@ final class MetricTable {
         if (result.plan().seeds().count() == 1) {
             lines.add("a confidence interval requires at least two seeds");
         }
+        lines.addAll(MixedPeriods.legend(result.metrics(), metrics));
         return lines;
     }
 }

@@ -66,9 +66,12 @@ public final class RealReport {
                 : verdict;
     }
 
-    /** Returns the line that counts the operations by outcome, if there were any. */
+    /** Returns the line that counts the operations after the warm-up by outcome, if there were any. */
     static List<String> operations(RealResult real) {
-        return real.operations().invoked() == 0 ? List.of() : List.of(RunSentences.counts(real.operations()));
+        String period = real.measuredFromSeconds() > 0
+                ? String.format(Locale.ROOT, " (from %.1f s)", real.measuredFromSeconds())
+                : "";
+        return real.operations().invoked() == 0 ? List.of() : List.of(RunSentences.counts(real.operations()) + period);
     }
 
     static String notReproducible(RealResult real) {

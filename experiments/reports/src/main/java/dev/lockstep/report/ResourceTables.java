@@ -159,7 +159,7 @@ final class ResourceTables {
             facts.add(new Fact("heap", collections(use.garbage()) + (heap == null ? "" : "\n" + finalHeap(heap))));
             facts.add(new Fact("deliveries", deliveries(real)));
         }
-        facts.addAll(inputAndOutput(ResourceMeans.of(real)));
+        facts.addAll(inputAndOutput(real));
         String time = String.format(
                 Locale.ROOT,
                 "%.1f s, measured from %.1f s%s",
@@ -196,16 +196,22 @@ final class ResourceTables {
     }
 
     /** Returns a fact each for sockets and the disk, with the values that were measured. */
-    private static List<Fact> inputAndOutput(Map<ResourceFigure, Double> means) {
+    private static List<Fact> inputAndOutput(RealResult real) {
+        Map<ResourceFigure, Double> means = ResourceMeans.of(real);
         Stream<String> sockets = Stream.of(
                 mean(means, ResourceFigure.SOCKETS, "%,.2f MiB/s sent"),
                 mean(means, ResourceFigure.RECEIVED, "%,.2f MiB/s received"),
                 mean(means, ResourceFigure.CONNECTIONS, "%,.0f connections"));
         Stream<String> disk = Stream.of(
                 mean(means, ResourceFigure.WRITTEN, "%,.2f MiB/s written"),
-                mean(means, ResourceFigure.DISK_READ, "%,.2f MiB/s read"),
-                mean(means, ResourceFigure.SYNC_LATENCY, "%,.2f ms per sync"));
-        return Stream.concat(fact("sockets", sockets), fact("disk", disk)).toList();
+                mean(means, ResourceFigure.DISK_READ, "%,.2f MiB/s read"));
+        String sync = mean(means, ResourceFigure.SYNC_LATENCY, "%,.2f ms per sync");
+        Stream<Fact> disks = real.ranOnModeledDisks() && !sync.isEmpty()
+                ? Stream.concat(
+                        fact("disk", Stream.of("modeled", sync + "; --storage writes real files")),
+                        fact("JVM file I/O", disk))
+                : fact("disk", Stream.concat(disk, Stream.of(sync)));
+        return Stream.concat(fact("sockets", sockets), disks).toList();
     }
 
     private static String mean(Map<ResourceFigure, Double> means, ResourceFigure figure, String format) {

@@ -4,6 +4,7 @@ import dev.lockstep.data.NumberFormats;
 import dev.lockstep.measure.ChurnMeasure;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.MetricValues;
+import dev.lockstep.metric.MixedPeriods;
 import dev.lockstep.node.Internal;
 import dev.lockstep.page.Block;
 import dev.lockstep.page.Fact;
@@ -185,7 +186,7 @@ public record RunSummary(@Nullable Scenario scenario, RunResult result, RunDetai
                             : ReportNumbers.above(value) + ReportNumbers.of(value.doubleValue()));
         }
         if (!table.isEmpty()) {
-            summary.answer(table);
+            summary.answer(table).answer(MixedPeriods.legend(metrics, metrics.resolve(names)));
         }
     }
 

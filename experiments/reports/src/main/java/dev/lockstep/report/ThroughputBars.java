@@ -196,10 +196,11 @@ final class ThroughputBars {
 
     /** Describes the value of a column, after a comma; empty if it is the plain rate. */
     String statistic(int secondsPerColumn) {
+        String window = (hasShortWindow() ? "up to " : "") + text(windowSeconds);
         if (secondsPerColumn == 1) {
-            return windowSeconds == 1 ? "" : ", mean over " + text(windowSeconds);
+            return windowSeconds == 1 ? "" : ", mean over " + window;
         }
-        return windowSeconds == 1 ? ", worst second of each" : ", worst mean over " + text(windowSeconds);
+        return windowSeconds == 1 ? ", worst second of each" : ", worst mean over " + window;
     }
 
     /** Returns the rate in the window around a second. A partial second takes at least that of the nearest whole ones. */
@@ -207,13 +208,25 @@ final class ThroughputBars {
         if (whole.length == 0 || isOutage(second)) {
             return perSecond.get(second);
         }
+        double mean = mean(windowAround(second));
+        // a blank means no success, whatever the nearest whole seconds had
+        return mean == 0 ? perSecond.get(second) : Math.max(mean, (double) perSecond.get(second) / windowSeconds);
+    }
+
+    /** Returns the whole seconds around a second, without those of an outage. */
+    private IntStream windowAround(int second) {
         int found = Arrays.binarySearch(whole, second);
         // the last second before a pause belongs to the load that precedes it
         int index = found >= 0 ? found : -found - (paused.get(second + 1) ? 2 : 1);
         int from = Math.max(0, Math.min(index - windowSeconds / 2, whole.length - windowSeconds));
-        double mean = mean(Arrays.stream(whole, from, from + windowSeconds).filter(other -> !isOutage(other)));
-        // a blank means no success, whatever the nearest whole seconds had
-        return mean == 0 ? perSecond.get(second) : Math.max(mean, (double) perSecond.get(second) / windowSeconds);
+        return Arrays.stream(whole, from, from + windowSeconds).filter(other -> !isOutage(other));
+    }
+
+    private boolean hasShortWindow() {
+        return windowSeconds > 1
+                && IntStream.range(firstSuccess, loadUntil)
+                        .filter(second -> !paused.get(second) && !isOutage(second))
+                        .anyMatch(second -> windowAround(second).count() < windowSeconds);
     }
 
     private boolean isOutage(int second) {

@@ -3,6 +3,7 @@ package dev.lockstep.report;
 import dev.lockstep.measure.Access;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.MetricValues;
+import dev.lockstep.metric.MixedPeriods;
 import dev.lockstep.node.Internal;
 import dev.lockstep.page.Chart;
 import dev.lockstep.page.ChartAxis;
@@ -144,6 +145,7 @@ public record TrialsSummary(@Nullable Scenario scenario, TrialsReport report, Li
             table.row(row.toArray(String[]::new));
         });
         summary.showing(List.copyOf(shown.keySet())).answer(table).answer(EstimateText.legend(means));
+        summary.answer(MixedPeriods.legend(metrics, shown.keySet()));
     }
 
     /** Returns the values of the headline metrics with their marks, which a {@link Spread} lacks. */

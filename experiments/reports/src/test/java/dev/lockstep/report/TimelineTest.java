@@ -84,6 +84,16 @@ class TimelineTest {
     }
 
     @Test
+    void theCaptionSaysThatAnOutageShortensAMean() {
+        String load = "duration: 15s, workload: {openLoop: {rate: 15, arrivals: CONSTANT}}";
+        String crashes =
+                ", faults: [crash: {node: 0, at: 5s, restartAfter: 3s}, crash: {node: 1, at: 5s, restartAfter: 3s}]";
+
+        assertThat(linesOf(load).get(0)).contains("mean over 2s;");
+        assertThat(linesOf(load + crashes).get(0)).contains("mean over up to 2s;");
+    }
+
+    @Test
     void aBurstOfSuccessesIsNotBlankBecauseOfALaterOutage() {
         List<String> lines = linesOf("duration: 30s, workload: {closedLoop: {outstanding: 20, thinkTime: 5s}},"
                 + " faults: [pause: {node: leader, at: 20s, lasts: 4s}]");

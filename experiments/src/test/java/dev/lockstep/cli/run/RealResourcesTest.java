@@ -9,6 +9,7 @@ import com.google.common.base.Suppliers;
 import dev.lockstep.cli.CapturedOutput;
 import dev.lockstep.cli.Lockstep;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.data.RecordCopy;
 import dev.lockstep.metric.HeapProbing;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.Metrics;
@@ -89,6 +90,29 @@ class RealResourcesTest {
         Prediction virtual = Prediction.of(SCENARIO, 1, Duration.ZERO, ProgressListener.NONE, () -> false);
         RealReport.print(new Comparison(real, virtual), new PrintStream(out, true, StandardCharsets.UTF_8));
         return out.toString(StandardCharsets.UTF_8).strip().lines().toList();
+    }
+
+    @Test
+    void theCountOfOperationsSaysThatItOmitsTheWarmUp() {
+        assertThat(summary(SHORT.get())).anyMatch(line -> line.endsWith("pending at the end"));
+        assertThat(summary(RecordCopy.with(SHORT.get(), "measuredFromSeconds", 0.2)))
+                .anyMatch(line -> line.endsWith("pending at the end (from 0.2 s)"));
+    }
+
+    @Test
+    void modeledSyncsAreShownApartFromRealWrites() {
+        RealResult modeled = RecordCopy.with(
+                growing(0),
+                "samples",
+                List.of(new ResourceSample(
+                        1_000_000_000L, Map.of(ResourceFigure.WRITTEN, 2.0, ResourceFigure.SYNC_LATENCY, 0.25))));
+        RealResult onFiles = RecordCopy.with(modeled, "threads", modeled.threads() + ", storage in files");
+
+        assertThat(summary(modeled))
+                .contains(
+                        "disk         modeled, 0.25 ms per sync; --storage writes real files",
+                        "JVM file I/O 2.00 MiB/s written");
+        assertThat(summary(onFiles)).contains("disk         2.00 MiB/s written, 0.25 ms per sync");
     }
 
     private static boolean meets(RealResult real, String threshold) {
