@@ -10,6 +10,8 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -165,10 +167,19 @@ class TerminalOutputTest {
 
         assertThat(all).hasSizeGreaterThan(summary.size());
         // alone, the lines are wrapped, and one says what shows the rest
-        assertThat(String.join("", all))
-                .containsIgnoringWhitespaces(String.join("", summary).replaceFirst("more  +--verbose adds.*", ""));
+        assertThat(withSortedHeaders(all))
+                .containsIgnoringWhitespaces(withSortedHeaders(summary).replaceFirst("more  +--verbose adds.*", ""));
         assertThat(summary.stream().limit(4)).anyMatch(line -> line.startsWith("all checks held in all runs"));
         assertThat(all).filteredOn(line -> line.startsWith("fingerprint")).hasSizeLessThan(2);
+    }
+
+    /** Joins lines, and sorts the words of each table's header, because wrapping its cells changes their order. */
+    private static String withSortedHeaders(List<String> lines) {
+        return Pattern.compile("(?m)((?:^ .*\\n)+)─+$")
+                .matcher(String.join("\n", lines))
+                .replaceAll(header ->
+                        Stream.of(header.group(1).split("\\s+", -1)).sorted().collect(Collectors.joining()))
+                .replace("\n", "");
     }
 
     @Test
