@@ -55,6 +55,7 @@ class ObserverInterestsTest {
                 .hasSizeGreaterThan(10);
     }
 
+    @Tag("ci")
     @Test
     void anObserverThatForgetsAKindIsFound() {
         JavaClasses planted = new ClassFileImporter().importClasses(HardOfHearing.class, ProtocolEvent.class);

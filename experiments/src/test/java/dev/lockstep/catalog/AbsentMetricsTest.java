@@ -7,6 +7,7 @@ import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -66,6 +67,7 @@ class AbsentMetricsTest {
                 .doesNotContainKeys("firstCommitSeconds", "electionSecondsP50", "downtimeSeconds");
     }
 
+    @Tag("ci")
     @Test
     void aGroupThatDetectsItsCrashDoesNotHideOneThatDoesNot() {
         assertThat(metrics(

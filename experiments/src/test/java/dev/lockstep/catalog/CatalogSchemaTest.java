@@ -9,6 +9,7 @@ import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.scenario.Catalog;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioSchema;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class CatalogSchemaTest {
@@ -16,6 +17,7 @@ class CatalogSchemaTest {
     private static final JsonSchema SCHEMA =
             JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012).getSchema(ScenarioSchema.create());
 
+    @Tag("ci")
     @Test
     void theCatalogueIsYamlThatTheSchemaAccepts() {
         assertThat(Catalog.all()).hasSizeGreaterThan(1).allSatisfy(entry -> {

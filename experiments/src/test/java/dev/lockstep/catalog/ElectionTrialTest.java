@@ -106,6 +106,7 @@ class ElectionTrialTest {
         assertThat(run(trial)).hasValueSatisfying(millis -> assertThat(millis).isGreaterThan(150));
     }
 
+    @Tag("ci")
     @Test
     void timeCountsFromTheCrashAndNoElectionBeginsBeforeTheShortestTimeout() {
         for (int seed = 0; seed < 60; seed++) {

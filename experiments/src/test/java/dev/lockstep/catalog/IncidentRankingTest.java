@@ -77,6 +77,7 @@ class IncidentRankingTest {
                 .isBetween(0.65, 0.8);
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource({"3, 10", "10, 10", "50, 50"})
     void aCleanRollingRestartHasAtMostOneOutagePerRestart(int clients, int rate) {

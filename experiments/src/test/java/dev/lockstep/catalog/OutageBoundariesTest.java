@@ -26,6 +26,7 @@ class OutageBoundariesTest {
     private static final String NO_QUORUM =
             "faults=[pause: {node: 1, at: 3s, lasts: 4s}, pause: {node: 2, at: 3s, lasts: 4s}];";
 
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(strings = {PBFT, "", "options.giveUpAfter=50ms;", "network.loss=0.01;", "groups=2;nodes=6;clients=4;"})
     void anOutageAtTheEndIsALowerBound(String variant) {

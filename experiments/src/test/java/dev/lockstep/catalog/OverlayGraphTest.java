@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -66,6 +67,7 @@ class OverlayGraphTest {
                 .isEqualTo(2.0 * (edges - 24) / 24);
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -103,6 +103,7 @@ class PbftByzantineTest {
     }
 
     /** What looks Byzantine but is in the links; node 0 does it. */
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(
             strings = {

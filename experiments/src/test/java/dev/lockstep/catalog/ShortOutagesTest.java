@@ -31,6 +31,7 @@ class ShortOutagesTest {
     /** The outage, and a timeout of 200 ms that must not have doubled. */
     private static final double LONGEST_SECONDS = 0.3;
 
+    @Tag("ci")
     @Test
     void aLossIsRepairedAsSoonAsLaterMessagesArrive() {
         LinkFault.Degrade half =

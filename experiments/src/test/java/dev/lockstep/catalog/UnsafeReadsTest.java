@@ -41,6 +41,7 @@ class UnsafeReadsTest {
         assertThat(violated(stale, 5)).contains("linearizability");
     }
 
+    @Tag("ci")
     @Test
     void aLeaseDoesNotSurviveAClockThatRunsSlowerThanTheBoundAllows() {
         assertThat(violated(cutOffWithASlowClock(new ReadOptions(ReadMode.LEASE, 0)), SEEDS))

@@ -75,6 +75,7 @@ class TerminalOutputTest {
                 .hasLineCount((int) execute(false, 1, command).lines().count());
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(strings = {"", " --trials 2"})
     void aPipeGetsTheSummaryFirstAndEachLineOnlyOnce(String trials) {

@@ -78,6 +78,7 @@ class BaselineGateTest {
                 .contains("REGRESSION");
     }
 
+    @Tag("ci")
     @Test
     void cellsAreMatchedByNameAndOneSlowArmFails() {
         save(ECHO.vary("nodes", 3, 5).compareWith("far", scenario("echo", "2ms")));

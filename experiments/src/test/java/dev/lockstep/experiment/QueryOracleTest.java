@@ -87,6 +87,7 @@ class QueryOracleTest {
         return LongStream.rangeClosed(1, Long.getLong("scenarios", 30));
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @MethodSource("seeds")
     void theWindowEqualsTheBuiltInMetricsAndThePartsAddUp(long seed) {

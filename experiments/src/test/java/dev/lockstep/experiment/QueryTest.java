@@ -32,6 +32,7 @@ import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -90,6 +91,7 @@ class QueryTest {
                 .containsExactly(4);
     }
 
+    @Tag("ci")
     @Test
     void aResultRepeatsTheChosenCellsAndSeedsInOrder(@TempDir Path directory) {
         ExperimentResult result =

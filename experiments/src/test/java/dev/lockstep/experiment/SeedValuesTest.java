@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.OptionalDouble;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -66,6 +67,7 @@ class SeedValuesTest {
         assertThatThrownBy(() -> result.valuesBySeed(Metrics.MESSAGES)).isInstanceOf(IllegalStateException.class);
     }
 
+    @Tag("ci")
     @Test
     void aLowerBoundIsInfiniteAndAnAbsentValueEmptyAlsoAfterResuming() throws IOException {
         Experiment saved = Experiment.of(FAILOVER).seeds(1, 8).saveTo(directory).resume();

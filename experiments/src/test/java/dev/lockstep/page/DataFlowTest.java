@@ -60,6 +60,7 @@ class DataFlowTest {
                 .contains("origin of put k0 \"second\"", "reading its state changes it");
     }
 
+    @Tag("ci")
     @Test
     void theSliceOfAPassingRunHasTheQuorumsOfItsElectionAndOfItsFirstWrite() {
         Scenario scenario = Scenario.fromYaml(

@@ -20,6 +20,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.PropertyDefaults;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 
 @PropertyDefaults(tries = 150)
 class HistoryParserProperties {
@@ -27,6 +28,7 @@ class HistoryParserProperties {
     private static final String SEED = "1";
     private static final String INVOKE = "{:process 0, :type :invoke, :f :write, :value ";
 
+    @Tag("ci")
     @Property(seed = SEED)
     void ednValuesRoundTrip(@ForAll("values") Object value) {
         EdnReader reader = new EdnReader(edn(value), 1);

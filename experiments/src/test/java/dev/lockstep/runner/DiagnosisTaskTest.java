@@ -20,6 +20,7 @@ class DiagnosisTaskTest {
          workload: {closedLoop: {outstanding: 40, start: 0s}}}
         """);
 
+    @Tag("ci")
     @Test
     void confirmedShortRunsAreReportedWithTheirLength() {
         Outcome outcome = run(task(ECHO));
@@ -36,6 +37,7 @@ class DiagnosisTaskTest {
                 .isEqualTo(2 * (1 + task.diagnosis().tried().size()));
     }
 
+    @Tag("ci")
     @Test
     void aRemedyThatFailsOnlyAtTheFullLengthFailsWithItsCapsule() {
         Outcome outcome = run(task(ECHO.with(List.of("options.breakAfter=70000"))));

@@ -164,6 +164,7 @@ class OwnMetricsTest {
                 .hasMessageContaining("window");
     }
 
+    @Tag("ci")
     @Test
     void theEventOfAnotherProtocolIsAbsentOrRejected() {
         Experiment four = RAFT.vary("nodes", 4).measure(ELECTED);
@@ -229,6 +230,7 @@ class OwnMetricsTest {
         }
     }
 
+    @Tag("ci")
     @Test
     void resumingMeasuresANewMetricAndRejectsAnEditedOne() {
         Experiment saved = RAFT.saveTo(directory).resume();
@@ -241,6 +243,7 @@ class OwnMetricsTest {
         assertThat(saved.measure(REVISED).run().estimate(REVISED).mean()).isLessThan(expected.mean());
     }
 
+    @Tag("ci")
     @Test
     void aBaselineGatesInTheDirectionOfTheMetric() {
         Path file = directory.resolve("baseline.json");

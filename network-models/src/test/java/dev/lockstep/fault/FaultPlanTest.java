@@ -40,6 +40,7 @@ final class FaultPlanTest {
         assertThat(plan.toString().lines()).hasSize(plan.size()).noneMatch(String::isBlank);
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

@@ -20,6 +20,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What equivocation does with the schema that the kit derives. */
@@ -112,6 +113,7 @@ class KitAttacksTest {
                 .toList();
     }
 
+    @Tag("ci")
     @Test
     void everySignatureOfAnotherReplicaIsOneThatWasSeen() {
         assertThat(SENT).allMatch(signed -> signed.signature().signer() == 0);

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class OperationTableTest {
@@ -19,6 +20,7 @@ class OperationTableTest {
         }
     }
 
+    @Tag("ci")
     @Property(seed = "1", tries = 50)
     void behavesLikeAMapWhileItGrowsAndShrinks(@ForAll long seed) {
         Random random = new Random(seed);

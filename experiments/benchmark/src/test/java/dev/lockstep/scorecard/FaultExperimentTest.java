@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.sweep.Measured;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class FaultExperimentTest {
 
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(
             strings = {

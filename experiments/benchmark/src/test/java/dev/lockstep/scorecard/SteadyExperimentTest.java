@@ -41,6 +41,7 @@ class SteadyExperimentTest {
                 .isCloseTo(pbftMedian("ap-southeast-2, eu-west-1, us-west-2, us-east-1"), withinPercentage(5));
     }
 
+    @Tag("ci")
     @Test
     void theLatencyOfAnElectedLeaderDependsOnItsRegion() {
         Trial trial = steady(plan("network: {topology: {regions: {names: [us-east-1, us-west-2]}}}"), 1);

@@ -68,6 +68,7 @@ class RemoteRunsTest {
         assertThat(ordered).startsWith("[0,1,2]").contains("[3,4,5]");
     }
 
+    @Tag("ci")
     @Test
     void aBatchOfAShardStaysWithinOneCell() {
         SweepPlan plan = sweep().plan().part(new Shard(1, 2));

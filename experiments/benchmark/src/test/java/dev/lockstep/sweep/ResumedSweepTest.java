@@ -109,6 +109,7 @@ class ResumedSweepTest {
         assertThat(news).containsExactly(true, true, true, true, false, false, false, false);
     }
 
+    @Tag("ci")
     @Test
     void aChangedSweepIsRefusedWithWhatHasChanged() throws IOException {
         carryOut(folder, RUNS + 1);

@@ -59,6 +59,7 @@ class ShardedSweepTest {
         }
     }
 
+    @Tag("ci")
     @Test
     void shardsThatAreMissingDoubledOrNotCompleteAreNamed() {
         Path first = keep(sweep().shard(new Shard(1, 4)).prepare(), "first");
@@ -121,6 +122,7 @@ class ShardedSweepTest {
         return shard;
     }
 
+    @Tag("ci")
     @Test
     void aDirectoryThatIsBeingWrittenCannotBeResumed() {
         SweepFolder first = SweepFolder.create(folder, sweep().plan());

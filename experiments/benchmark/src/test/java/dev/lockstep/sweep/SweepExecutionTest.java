@@ -173,6 +173,7 @@ class SweepExecutionTest {
     }
 
     /** The first cell has enough with seed 2, the second one with seed 5. */
+    @net.jqwik.api.Tag("ci")
     @Property(tries = 5, seed = "1")
     void aCellThatHasEnoughSeedsGetsNoMoreWhateverTheNumberOfWorkers(@ForAll @IntRange(min = 1, max = 5) int workers) {
         List<String> told = new ArrayList<>();

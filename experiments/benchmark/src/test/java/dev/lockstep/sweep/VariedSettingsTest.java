@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,7 @@ class VariedSettingsTest {
     private static final ScenarioTree SHORT =
             ScenarioTree.parse("{protocol: raft, nodes: 4, duration: 1100ms, workload: {openLoop: {rate: 20}}}");
 
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             {protocol: raft}                                              | groups   | 1 | 3

@@ -46,6 +46,7 @@ class DomainTest {
                 .contains("20ms");
     }
 
+    @Tag("ci")
     @Property(tries = 300, seed = "1")
     void neighboursLieInTheRangeAndAreNoneTwice(
             @ForAll @LongRange(min = 0, max = 1_000_000) long low,

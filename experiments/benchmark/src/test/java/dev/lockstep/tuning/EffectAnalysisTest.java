@@ -176,6 +176,7 @@ class EffectAnalysisTest {
         assertThat(wrong).isLessThanOrEqualTo(4);
     }
 
+    @Tag("ci")
     @Test
     void aSearchThatIsEasyToPredictDoesNotImproveTheReportedError() {
         Evaluator rough = noise(1, false);

@@ -7,6 +7,7 @@ import dev.lockstep.control.search.Domain;
 import dev.lockstep.control.search.ValueKind;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.scenario.Scenario;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,6 +30,7 @@ class ParameterTest {
         assertThat(parse("workload.openLoop.rate=10..5000").start()).isEqualTo("1000");
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

@@ -10,10 +10,12 @@ import dev.lockstep.sweep.Seeds;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class RunEvaluatorTest {
 
+    @Tag("ci")
     @Test
     void aFailedCheckCountsEvenIfTheOtherSeedsAreCancelled() {
         ScenarioTree source = ScenarioTree.parse("{protocol: echo, duration: 2s, options: {breakAfter: 50}}");

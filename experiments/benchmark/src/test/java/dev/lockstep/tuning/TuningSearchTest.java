@@ -45,6 +45,7 @@ class TuningSearchTest {
         return Math.pow(2, -Math.abs(Math.log(value / optimum) / Math.log(4)));
     }
 
+    @net.jqwik.api.Tag("ci")
     @Property(tries = 100, seed = "1")
     void aKnownOptimumIsFoundUpToTheLeastGain(
             @ForAll @IntRange(min = 1, max = 1024) int batch, @ForAll @IntRange(min = 1, max = 64) int window) {

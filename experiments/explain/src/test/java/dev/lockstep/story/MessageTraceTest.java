@@ -10,6 +10,7 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.TwoLiars;
 import dev.lockstep.story.EventGraph.Transmission;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class MessageTraceTest {
@@ -59,6 +60,7 @@ class MessageTraceTest {
         assertThat(RECORDING.story(1).text()).containsPattern("messages that are not shown: \\d+ altered, conflicting");
     }
 
+    @Tag("ci")
     @Test
     void theFirstStepsOfTheSliceHaveBothConflictingProposals() {
         assertThat(String.join("\n", RECORDING.dataFlow(15)))

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -18,6 +19,7 @@ class PerfettoTraceTest {
 
     private static final int EVENTS = 4_000;
 
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(strings = {"protocol: raft", "protocol: raft\ngroups: 2", "protocol: pbft", "protocol: swim"})
     void everyEventHasASliceThatOverlapsNoOtherOfItsNode(String protocol) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Scenario;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class VoterChangesTest {
@@ -29,6 +30,7 @@ class VoterChangesTest {
                         "node 0 removes node 2 from the voters and uses configuration {0, 1, 3}");
     }
 
+    @Tag("ci")
     @Test
     void changesBeforeTheLeadersDivergedAreOmitted() {
         assertThat(changes(TWO_LEADERS.formatted(6), 230))

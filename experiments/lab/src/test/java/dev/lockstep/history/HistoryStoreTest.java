@@ -235,6 +235,7 @@ class HistoryStoreTest {
         }
     }
 
+    @Tag("ci")
     @Test
     void trendsOfNumberedScenariosAreInTheOrderInWhichPeopleCount() {
         RecordedRuns.record(file(), 3);

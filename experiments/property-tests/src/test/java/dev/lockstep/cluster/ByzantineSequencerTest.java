@@ -45,6 +45,7 @@ class ByzantineSequencerTest {
                 .orElseThrow();
     }
 
+    @Tag("ci")
     @Test
     void votingTwiceIsHarmlessUntilTheSequencerEquivocates() {
         runs(3, true, "[]").forEach(result -> assertPassed(result));

@@ -57,6 +57,7 @@ class ExplorationTest {
         assertThatThrownBy(exploration("options.breakAfter=3").jobs(3)::check).hasMessage(failure.getMessage());
     }
 
+    @Tag("ci")
     @Test
     void atItsTimeLimitShrinkingReportsTheBestRunAndSaysSo() {
         assertThatThrownBy(exploration("options.breakAfter=3").shrinkFor(Duration.ofNanos(1))::check)

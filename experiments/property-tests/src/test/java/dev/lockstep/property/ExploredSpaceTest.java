@@ -24,6 +24,7 @@ import net.jqwik.api.Shrinkable;
 import net.jqwik.api.lifecycle.TryExecutionResult;
 import net.jqwik.api.lifecycle.TryExecutionResult.Status;
 import net.jqwik.api.lifecycle.TryExecutor;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ExploredSpaceTest {
@@ -51,6 +52,7 @@ class ExploredSpaceTest {
                         Scenario scenario);
     }
 
+    @Tag("ci")
     @Test
     void triesHaveActionsAndDeadlinesByDefault() {
         assertThat(sample("crashes", 20))
@@ -58,6 +60,7 @@ class ExploredSpaceTest {
                 .anyMatch(scenario -> scenario.checks().synchronousHop() != null);
     }
 
+    @Tag("ci")
     @Test
     void writtenAttributesApplyEvenIfTheyEqualTheirDefaults() {
         assertThat(sample("limited", 15)).anyMatch(ExploredTry::isExplored).allSatisfy(scenario -> {

@@ -212,6 +212,7 @@ class FailureHookTest {
                 .hasMessageContaining("too few tries: discarded 1 try");
     }
 
+    @Tag("ci")
     @Test
     void aPassingPropertyPrintsWhatItCheckedAndWritesNoFile() throws IOException {
         PropertyRun run = run(Broken.Holds.class);

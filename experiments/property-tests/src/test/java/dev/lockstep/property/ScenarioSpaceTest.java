@@ -193,6 +193,7 @@ class ScenarioSpaceTest {
             set = {"options.period=70ms", "protocol=gossip"})
     private static final class WithOtherProtocol {}
 
+    @Tag("ci")
     @Test
     void aChangeOfProtocolKeepsAnOptionThatWasSetBeforeIt() {
         assertThat(sample(WithOtherProtocol.class, 3)).hasSize(3).allSatisfy(scenario -> {
@@ -204,6 +205,7 @@ class ScenarioSpaceTest {
     @Simulated(protocol = "raft", set = "preset=etcd")
     private static final class WithPreset {}
 
+    @Tag("ci")
     @Test
     void theOptionsOfAPresetAreNotGenerated() {
         assertThat(sample(WithPreset.class, 8))
@@ -214,6 +216,7 @@ class ScenarioSpaceTest {
     @Simulated(protocol = "raft", set = "workload.openLoop.rate=7")
     private static final class WithRate {}
 
+    @Tag("ci")
     @Test
     void aFieldOfTheOpenLoopSelectsThatLoad() {
         assertThat(sample(WithRate.class, 8))

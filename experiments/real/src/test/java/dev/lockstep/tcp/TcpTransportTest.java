@@ -231,6 +231,7 @@ class TcpTransportTest {
                 .allMatch(pool -> pool.getMemoryUsed() < 1 << 29);
     }
 
+    @Tag("ci")
     @Test
     void aMessageThatCannotBeDecodedEndsTheRun() {
         RealTimeHost host = send(List.of(new Letter(0), new Batch(new Frozen())), false, new ArrayList<>());

@@ -28,6 +28,7 @@ class HtmlWriterTest {
                 .doesNotContain("script-src 'unsafe");
     }
 
+    @Tag("ci")
     @Test
     void thePolicyAllowsTheScriptsOfThePageAndNoOthers() {
         String html = HtmlWriter.write(Pages.everything());

@@ -8,6 +8,7 @@ import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The line that compares the last tenth of a run with the first. */
@@ -24,6 +25,7 @@ class LastTenthTest {
         assertThat(line(result, RunDetails.NONE)).endsWith("the run had faults, which may explain a difference");
     }
 
+    @Tag("ci")
     @Test
     void aFaultBetweenTheTenthsOrThroughoutBothExplainsNothing() {
         Run run = prepare("degrade: {at: 6s, lasts: 100ms, loss: 0.01}, crash: {node: follower, at: 2500ms}");

@@ -13,6 +13,7 @@ import dev.lockstep.threshold.Thresholds;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SpreadReportTest {
@@ -32,6 +33,7 @@ class SpreadReportTest {
         assertThat(String.join("", Summary.linesOf(thresholds::print))).contains("met", "deliveryP99Seconds");
     }
 
+    @Tag("ci")
     @Test
     void aStoreShowsLossesOnlyIfItHasAny() {
         assertThat(summary(run(STORE)))

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +33,7 @@ class SweepChartsTest {
                     Scenario.fromYaml("{protocol: raft, nodes: 4, clients: 0, duration: 1ms}"))
             .seeds(1, 1);
 
+    @Tag("ci")
     @Test
     void aGridHasOneChartOfAMetricWhoseLinesBeginWithTheProtocol() {
         Experiment grid = BASE.vary("nodes", 4, 7).vary("network.loss", 0, 0.01).vary("protocol", "raft", "pbft");

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -90,6 +91,7 @@ class ApplicationMatrixTest {
     }
 
     /** Nodes 0 and 1 produce, and nodes 2 and 3 consume. */
+    @Tag("ci")
     @ParameterizedTest
     @MethodSource("deliveries")
     void onlyAnApplicationWithoutLossesPasses(Loss loss, Delay delay) {

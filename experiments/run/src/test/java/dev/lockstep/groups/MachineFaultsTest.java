@@ -21,6 +21,7 @@ import dev.lockstep.scenario.liveness.HealingTimes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -102,6 +103,7 @@ class MachineFaultsTest {
         assertThat(restarted).hasSize(12).doesNotHaveDuplicates();
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(
             strings = {

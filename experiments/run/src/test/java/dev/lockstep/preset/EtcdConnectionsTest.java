@@ -48,6 +48,7 @@ class EtcdConnectionsTest {
         assertThat(sent(result, "Rejected")).isZero();
     }
 
+    @Tag("ci")
     @Test
     void aSlowEntryDeposesTheLeaderOnlyOnASharedConnection() {
         String[] fields = {"network: {loss: 0.02}", writes(1, "500kB", 3)};

@@ -38,6 +38,7 @@ class EtcdFormsTest {
                 .containsOnly(expected(3000));
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(
             strings = {

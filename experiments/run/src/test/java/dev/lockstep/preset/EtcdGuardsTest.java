@@ -28,6 +28,7 @@ class EtcdGuardsTest {
         return result.measures().get(metric).intValue();
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         3.6 | 3 | at: 1s             | removeServer | 1 | ''                                       | 0

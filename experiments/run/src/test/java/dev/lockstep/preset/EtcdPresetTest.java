@@ -34,6 +34,7 @@ class EtcdPresetTest {
         return "workload: {openLoop: {rate: " + rate + ", operations: {readShare: " + readShare + "}}}";
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource({"0, 0, 85", "1, 1, 259"})
     void medianLatenciesAreWithinTenPercent(String member, int readShare, double measuredMillis) {

@@ -52,6 +52,7 @@ class MemberlistPresetTest {
                 .startsWith("the workload uses get,");
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -81,6 +82,7 @@ class MemberlistPresetTest {
         assertThat(metrics.get("userEventsIncomplete").doubleValue()).isZero();
     }
 
+    @Tag("ci")
     @Test
     void withoutPushPullTheMissedEventsNeverArrive() {
         Map<String, Number> metrics =
@@ -102,6 +104,7 @@ class MemberlistPresetTest {
                 .satisfies(part -> assertThat(part.reason()).contains("gossip is best effort"));
     }
 
+    @Tag("ci")
     @Test
     void aSlowLinkDoesNotResendTheState() {
         String cluster =

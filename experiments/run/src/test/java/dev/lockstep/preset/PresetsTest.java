@@ -70,6 +70,7 @@ class PresetsTest {
                 .hasMessageContaining("overrides[0].settings.election-timeout=200 must be at least 5 times");
     }
 
+    @Tag("ci")
     @Test
     void anotherKindOfWorkloadReplacesThatOfThePreset() {
         assertThat(Scenario.fromYaml("{preset: memberlist-lan, workload: {closedLoop: {}}}")

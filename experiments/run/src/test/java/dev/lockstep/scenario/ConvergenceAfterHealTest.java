@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.lockstep.metric.Metrics;
 import java.util.OptionalDouble;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,6 +23,7 @@ class ConvergenceAfterHealTest {
         return Metrics.value(run(fields, faults), Metrics.CONVERGENCE_AFTER_HEAL);
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(strings = {"protocol: raft", "protocol: pbft", GOSSIP, "protocol: gossip, nodes: 6, groups: 2"})
     void aReplicaThatMissedWritesGetsThemWhileTheLoadContinues(String cluster) {

@@ -6,12 +6,14 @@ import dev.lockstep.workload.OpenLoop;
 import dev.lockstep.workload.OperationMix;
 import dev.lockstep.workload.Workloads;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class DefaultWorkloadTest {
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(
             strings = {

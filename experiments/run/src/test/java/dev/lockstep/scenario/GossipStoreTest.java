@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.lockstep.protocol.Synchrony;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -50,6 +51,7 @@ class GossipStoreTest {
         assertThat(value(result, "deletedKeysThatAreBack") > 0).isEqualTo(areBack);
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -60,6 +60,7 @@ class LatencyPhasesTest {
         assertThat(phases).allSatisfy(phase -> assertThat(phase.p50Millis()).isCloseTo(10, within(1.0)));
     }
 
+    @Tag("ci")
     @Test
     void readsOfPbftThatGetTooFewAnswersAreOrderedAfterAllAndTakeLonger() {
         Scenario scenario = ScenarioTree.parse(QUIET)

@@ -9,6 +9,7 @@ import dev.lockstep.metric.MetricValues;
 import dev.lockstep.metric.Metrics;
 import dev.lockstep.protocol.LowerBound;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,6 +19,7 @@ class MeasurementWindowTest {
     private static final String SERVER =
             "{protocol: queue, nodes: 1, clients: 1, options: {serviceTime: 5ms}, duration: 12s, workload: {openLoop: {rate: 100, arrivals: CONSTANT}}}";
 
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             workload.openLoop.start=8s | cpuMaxShare | 0.5

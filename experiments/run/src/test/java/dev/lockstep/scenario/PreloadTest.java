@@ -32,6 +32,7 @@ class PreloadTest {
             workload: {openLoop: {rate: 200, operations: {keys: {count: 50}, writes: {append: 1, compareAndSet: 1, delete: 1}}}}
             """;
 
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(
             strings = {

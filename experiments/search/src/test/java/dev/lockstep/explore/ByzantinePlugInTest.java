@@ -81,6 +81,7 @@ class ByzantinePlugInTest {
                 .isEmpty();
     }
 
+    @Tag("ci")
     @Test
     void eachReasonForRunsWithoutByzantineFaultsIsReported() {
         assertThat(note("trusting", StrategyName.GUIDED)).contains("survivedByzantine is 0 at every size");

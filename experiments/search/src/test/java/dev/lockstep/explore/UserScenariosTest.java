@@ -72,6 +72,7 @@ class UserScenariosTest {
                 .containsAnyOf("recovery", "views-converge", "replicas-become-equal", "has-neighbours");
     }
 
+    @Tag("ci")
     @Test
     void theLastRequestsOfAQuietRunReachEveryGroup() throws IOException {
         List<Workload> lastPhases = new ArrayList<>();

@@ -12,10 +12,12 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.workload.Workloads;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class DecisionShrinkingTest {
 
+    @Tag("ci")
     @Test
     void theDecisionsThatAFailureDoesNotNeedAreRemoved() {
         Controller countsDown = (window, controls) -> controls.setOption(

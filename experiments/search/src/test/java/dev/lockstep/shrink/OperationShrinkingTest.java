@@ -77,6 +77,7 @@ class OperationShrinkingTest {
         assertPassed(Runner.run(fixed, seed));
     }
 
+    @Tag("ci")
     @Test
     void theExplanationShowsBothWritesAndEndsAtTheConflict(@TempDir Path directory) throws IOException {
         Scenario scenario = Scenario.fromYaml(INVERSION);

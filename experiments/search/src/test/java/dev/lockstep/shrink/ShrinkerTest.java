@@ -36,6 +36,7 @@ class ShrinkerTest {
             .duration(Duration.ofMinutes(1))
             .build();
 
+    @Tag("ci")
     @Test
     void whatTheFailureDoesNotNeedIsLeftOut() {
         Shrunk shrunk = shrunk(2, 1_000);

@@ -9,6 +9,7 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.store.Capsule;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class TestSourceTest {
@@ -39,6 +40,7 @@ class TestSourceTest {
                         "assertEquals(CheckStatus.PASSED, healed.status()");
     }
 
+    @Tag("ci")
     @Test
     void onlyASafetyViolationIsSoughtWithFurtherSeeds() {
         Run run = Runner.prepare(Scenario.fromYaml(STALE_READ.formatted("")), 1);

@@ -132,6 +132,7 @@ final class ApplicationEventsTest {
                 .hasMessageContainingAll(message, "TokenRing.hold(");
     }
 
+    @Tag("ci")
     @Test
     void anEventFiresATriggerByItsNameAndSurvivesTheKill() {
         Scenario scenario =

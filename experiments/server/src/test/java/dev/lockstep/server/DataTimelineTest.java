@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -105,6 +106,7 @@ final class DataTimelineTest {
                 .doesNotContain("FileRegister.put");
     }
 
+    @Tag("ci")
     @Test
     void aValueThatSpansSegmentsIsReceived() {
         // the first 1,024 bytes of the request end within the value

@@ -43,12 +43,14 @@ final class IntendedExitsTest {
                 .contains("faultModel: {exits: [{nodes: [worker], status: 0}]}");
     }
 
+    @Tag("ci")
     @Test
     void aNodeStaysDownAfterAnIntendedExit() {
         assertThat(exits(Runner.run(jobs(0, "{nodes: [worker], status: 0}"), 1)))
                 .isEqualTo(2);
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource({"null, the consumer worker-0 has exited", "400ms, lost: job"})
     void anIntendedExitHidesNoLoss(String restartAfter, String detail) {

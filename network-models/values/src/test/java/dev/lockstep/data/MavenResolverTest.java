@@ -34,6 +34,7 @@ class MavenResolverTest {
         assertThat(mavenCalls()).isEqualTo(1);
     }
 
+    @Tag("ci")
     @Test
     void aSnapshotOrADeletedJarIsResolvedAgainByTheNextProcess() throws IOException {
         Path snapshot = ClassPathEntriesTest.writeJar(directory.resolve("server-1-SNAPSHOT.jar"));

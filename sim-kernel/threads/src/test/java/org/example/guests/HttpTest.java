@@ -117,6 +117,7 @@ class HttpTest {
         }
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource({
         "pause, HttpTimeoutException HttpConnectTimeoutException, SocketTimeoutException SocketTimeoutException",

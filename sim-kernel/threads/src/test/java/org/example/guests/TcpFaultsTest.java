@@ -108,6 +108,7 @@ class TcpFaultsTest {
         }
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @EnumSource
     void aStreamArrivesIntact(Fault fault) {

@@ -42,6 +42,7 @@ class ServiceEvidenceTest {
         assertThat(check.reason()).contains(reason);
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -162,6 +163,7 @@ class ServiceEvidenceTest {
         assertThat(progress(changes).status()).isEqualTo(CheckStatus.PASSED);
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(strings = {"20s", "60s", "120s"})
     void soDoesABacklogThatViewChangesReorder(String duration) {

@@ -53,6 +53,7 @@ class ClusterMemoryTest {
         assertThat(memory.warning()).isPresent();
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

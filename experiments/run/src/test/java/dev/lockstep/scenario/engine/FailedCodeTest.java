@@ -124,6 +124,7 @@ class FailedCodeTest {
     }
 
     /** A callback that computes is charged CPU time, which does not pass while it waits for a core. */
+    @Tag("ci")
     @Test
     void thatExceedsTheConfiguredBudgetReplaysTheSame() {
         assertPassed(Runner.run(scenario(Bug.NONE), 5)); // loads the classes outside the budget

@@ -37,6 +37,7 @@ class OrderSearchTest {
         public void found(Finding finding) {}
     };
 
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource({"2, 1", "3, 2", "4, 6", "5, 24"})
     void eachOrderOfLettersIsTried(int nodes, long orders) {
@@ -83,6 +84,7 @@ class OrderSearchTest {
                 .isEqualTo(one.findings().get(0).capsule());
     }
 
+    @Tag("ci")
     @Test
     void threeServersThatAnswerFromTheirOwnStateAreFoundOut() {
         Scenario stale = ScenarioTree.of(StartingPoint.small("raft"))

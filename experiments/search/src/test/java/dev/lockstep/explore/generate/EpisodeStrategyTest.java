@@ -82,6 +82,7 @@ public class EpisodeStrategyTest {
         assertThat(prolonged(scenario, 1)).isEmpty();
     }
 
+    @Tag("ci")
     @Test
     void raftOwesNoProgressDuringASnapshotLoop() {
         String yaml = """

@@ -66,6 +66,7 @@ class ExploredChecksTest {
                 .allMatch(checks -> (checks.liveness() == null) == (checks.undecided() != null));
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

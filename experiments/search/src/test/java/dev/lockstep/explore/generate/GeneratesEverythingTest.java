@@ -59,6 +59,7 @@ class GeneratesEverythingTest {
             "administration",
             "randomAdministration");
 
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(strings = {"raft", "pbft", "swim", "rumor", "anti-entropy", "gossip", "broadcast"})
     void everyOptionAndActionIsGeneratedOrExcluded(String protocol) {

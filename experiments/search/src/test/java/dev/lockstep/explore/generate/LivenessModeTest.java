@@ -29,6 +29,7 @@ class LivenessModeTest {
                 .filter(fault -> fault.window() == null);
     }
 
+    @Tag("ci")
     @Test
     void runsWithPermanentFaultsKeepTheLoadOnAndCheckLiveness() {
         assertThat(withPermanentFaults("protocol: raft")).isNotEmpty().allSatisfy(scenario -> {

@@ -126,6 +126,7 @@ final class DeclaredFaultModelTest {
         }
     }
 
+    @Tag("ci")
     @Test
     void aNarrowModelStillYieldsRunsFullOfFaults() {
         Scenario base = raft(FaultAssumptions.defaults().withFaults("pause").withNodes("2"));
@@ -141,6 +142,7 @@ final class DeclaredFaultModelTest {
                 .containsExactly("pause", "trigger");
     }
 
+    @Tag("ci")
     @Test
     void aModelWithoutAnyFaultCannotBeExplored() {
         assertThatThrownBy(() ->
