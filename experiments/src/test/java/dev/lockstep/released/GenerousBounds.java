@@ -16,7 +16,7 @@ final class GenerousBounds {
     private GenerousBounds() {}
 
     static ObjectNode withoutFaults(ObjectNode scenario) {
-        return scenario.remove(List.of("faults", "randomFaults", "administration", "randomAdministration"));
+        return scenario.remove(List.of("faults", "randomFaults", "churn", "administration", "randomAdministration"));
     }
 
     /** Returns the {@code --threshold} options, each after a space, or nothing if the run has not served its load. */
