@@ -92,8 +92,8 @@ public final class RunCost {
                 .map(Factor::setting)
                 .collect(Collectors.joining(" and "));
         if (named.isEmpty()) {
-            // a search or a scorecard chooses the length of its runs itself
-            return runs == 0 ? Optional.empty() : Optional.of(duration.setting);
+            // a search or a scorecard chooses the length of its runs itself, and a short duration explains nothing
+            return runs == 0 || duration.times < 1 ? Optional.empty() : Optional.of(duration.setting);
         }
         return Optional.of(named);
     }

@@ -146,6 +146,12 @@ class ConsoleProgressTest {
     }
 
     @Test
+    void aShortDurationIsNotNamedAsTheCause() {
+        assertThat(RunCost.drivers(List.of(Scenario.fromYaml("{protocol: raft, duration: 6s}")), 2))
+                .isEmpty();
+    }
+
+    @Test
     void workThatEndsWithinAMinuteNamesNoCost() {
         ConsoleProgress progress = progress(Unit.VIRTUAL_TIME, false)
                 .simulating(List.of(Scenario.builder("raft").build()), 1);
