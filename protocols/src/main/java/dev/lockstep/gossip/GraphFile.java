@@ -220,11 +220,7 @@ final class GraphFile {
             return;
         }
         String remedy = ": remove the line, or set the graph's format to EDGES if it is an edge";
-        int size = NodeLabels.value(first.get(0));
-        int edges = NodeLabels.value(first.get(1));
-        if ((edges == rest.size() || 2L * edges == rest.size())
-                && rest.stream().flatMap(List::stream).allMatch(id -> NodeLabels.value(id) <= size)
-                && edges >= size - 1) {
+        if (mayCount(NodeLabels.value(first.get(0)), NodeLabels.value(first.get(1)), rest)) {
             throw row.invalid("may be the numbers of nodes and edges" + remedy);
         }
         boolean isNamed = !NodeLabels.isWhole(rest.get(0).get(0));
@@ -247,6 +243,15 @@ final class GraphFile {
             notes.add("the graph's first line, '" + row.text().strip()
                     + "', was read as an edge; remove it if it is the header that pandas writes");
         }
+    }
+
+    /** Returns whether two numbers fit a list of edges. Its nodes are either numbered up to the size, or have labels. */
+    private static boolean mayCount(int size, int edges, List<List<String>> list) {
+        if (edges != list.size() && 2L * edges != list.size()) {
+            return false;
+        }
+        List<String> ids = list.stream().flatMap(List::stream).distinct().toList();
+        return ids.size() == size || (edges >= size - 1 && ids.stream().allMatch(id -> NodeLabels.value(id) <= size));
     }
 
     private void numberIds() {

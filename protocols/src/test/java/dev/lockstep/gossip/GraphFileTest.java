@@ -114,6 +114,8 @@ class GraphFileTest {
             %%MatrixMarket matrix coordinate/3 3 3/1 2/2 3  | entries that follow, 2
             0 1 2/1 2 3/2 3 1                               | format to EDGES or ADJACENCY_LIST
             4 3/1 2/2 3/3 4                                 | numbers of nodes and edges
+            4 3/10 20/20 30/30 40                           | numbers of nodes and edges
+            3 2/17 5/5 17/5 90/90 5                         | numbers of nodes and edges
             0,1/2,3/1,2/0,3                                 | pandas
             one other/a b/b c                               | may be a header
             source,target/a,b/source,target/b,c             | repeats the header
