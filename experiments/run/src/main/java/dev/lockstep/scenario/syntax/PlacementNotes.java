@@ -5,6 +5,7 @@ import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.SetMultimap;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.fault.FaultPlan;
+import dev.lockstep.fault.NodeSet;
 import dev.lockstep.groups.GroupIds;
 import dev.lockstep.network.Topology;
 import dev.lockstep.node.Internal;
@@ -166,7 +167,8 @@ public final class PlacementNotes {
     public static List<String> ofRepeatedRoles(FaultPlan plan) {
         return plan.faults().stream()
                 .flatMap(fault -> fault.targets().stream()
-                        .filter(target -> target.isRole() && Collections.frequency(fault.targets(), target) > 1))
+                        .filter(target -> target.isRole() && NodeSet.of(target) == null)
+                        .filter(target -> Collections.frequency(fault.targets(), target) > 1))
                 .distinct()
                 .map(role -> "a fault names " + role
                         + " twice, and both are the same node; use node ids or a share such as 40% for several")
