@@ -123,7 +123,7 @@ public final class RunReport {
         OperationStatistics.addTo(report.section("Operations"), result, details);
         if (!result.phases().isEmpty()) {
             report.section("Phases").pageOnly(charts::phases).table(phases(result));
-            report.prose("a phase includes waiting for a busy node, also to handle a sync that has completed");
+            report.prose("each phase includes the time that messages and completed syncs wait for a busy node");
         }
         report.section("Load steps").table(loadSteps(result));
         report.section("Operations").table(kinds(result));
