@@ -867,6 +867,50 @@
         <test.reports>surefire-reports-slow</test.reports>
       </properties>
     </profile>
+    <!-- With -Dtest, the named tests run whatever their tags, and a name that matches no test fails the build. -->
+    <profile>
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups/>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- With -am, only the last module must have the test. The expression selects the word "false" from the value
+                     if the command has -am (make-upstream) and another module follows this one, and otherwise "true". -->
+                <id>named-tests</id>
+                <phase>process-test-classes</phase>
+                <goals>
+                  <goal>regex-property</goal>
+                </goals>
+                <configuration>
+                  <name>surefire.failIfNoSpecifiedTests</name>
+                  <value>true false ${session.request.makeBehavior} ${session.projects}</value>
+                  <regex>^true (false) make-upstream .*:${project.artifactId}:.*MavenProject.*|^(true) .*</regex>
+                  <replacement>$1$2</replacement>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <!-- Also fails if the class exists, but the named method does not. -->
+              <failIfNoTests>${surefire.failIfNoSpecifiedTests}</failIfNoTests>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- Adds a list of all libraries (target/bom.json, an SBOM). -->
     <profile>
       <id>release</id>

@@ -17,9 +17,7 @@ import java.util.TreeSet;
 public final class ReleasedList {
 
     private static final Path FOLDER = Path.of("src", "test", "resources", "released");
-    private static final String HOW_TO_ADD =
-            "mvn test -pl experiments -am \"-Dtest=Released*Test\" \"-Dsurefire.failIfNoSpecifiedTests=false\""
-                    + " -Dreleased=add";
+    private static final String HOW_TO_ADD = "mvn test -pl experiments -am \"-Dtest=Released*Test\" -Dreleased=add";
 
     private final Path file;
     private final SortedSet<String> lines;

@@ -244,8 +244,7 @@ public final class CommandForm {
         List<String> words = new ArrayList<>(
                 List.of("mvn", "-q", "-f", root.resolve("pom.xml").toString()));
         if (!root.equals(module)) {
-            words.addAll(List.of(
-                    "-pl", root.relativize(module).toString(), "-am", "-Dsurefire.failIfNoSpecifiedTests=false"));
+            words.addAll(List.of("-pl", root.relativize(module).toString(), "-am"));
         }
         repeat("maven.repo.local", system, words);
         words.addAll(List.of("test", "-Dtest=" + test, "-D" + property));
