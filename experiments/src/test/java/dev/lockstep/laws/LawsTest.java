@@ -77,6 +77,11 @@ class LawsTest {
                 Scenario.fromYaml(
                         "{protocol: broadcast, nodes: 20, options: {dissemination: RUMOR, fanOut: 2}, workload: {openLoop: {rate: 5, start: 7s, stop: 9s}}, duration: 12s}"),
                 1);
+        check(
+                "sparse load",
+                Scenario.fromYaml(
+                        "{protocol: raft, workload: {openLoop: {rate: 0.15, arrivals: CONSTANT}}, duration: 30s}"),
+                1);
         Scenario groups = LawScenarios.yaml("protocol: raft, nodes: 9, groups: 3, clients: 3, machines: {count: 4}");
         for (long seed : seeds(2, 100)) {
             check("short groups", LawScenarios.shortRun(groups, seed), seed);

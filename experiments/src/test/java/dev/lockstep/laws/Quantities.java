@@ -17,6 +17,7 @@ import dev.lockstep.measure.LatencySummary;
 import dev.lockstep.metric.MetricValues;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.node.RecordClass;
+import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.ReplicaProgress;
 import dev.lockstep.raft.RaftEvent;
@@ -25,9 +26,12 @@ import dev.lockstep.scenario.FaultWindow;
 import dev.lockstep.scenario.RunNote;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.WindowResult;
+import dev.lockstep.workload.Arrivals;
 import dev.lockstep.workload.ClosedLoop;
 import dev.lockstep.workload.LoadPeriods;
+import dev.lockstep.workload.OpenLoop;
 import dev.lockstep.workload.Phases;
+import dev.lockstep.workload.Rate;
 import dev.lockstep.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,12 +42,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.function.IntUnaryOperator;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** The operands of the laws in one run; NaN if the run has no such value. No measure is used to derive them from events. */
@@ -215,6 +221,26 @@ final class Quantities implements ToDoubleFunction<String> {
         return integral;
     }
 
+    /** Returns one gap for each arrival that was due in the window, if the load is evenly spaced and below 1 op/s. */
+    private OptionalDouble sparseSeconds(LoadPeriods window) {
+        if (!(scenario.workload() instanceof OpenLoop open
+                && open.arrivals() == Arrivals.CONSTANT
+                && open.rate() instanceof Rate.Steady rate
+                && rate.perSecond() < 1
+                && RuntimeFeature.WHOLE_ARRIVAL_GAPS.isIn(scenario.effectiveRevision()))) {
+            return OptionalDouble.empty();
+        }
+        long due = LongStream.iterate(0, arrival -> arrival + 1)
+                .map(arrival -> open.start().toNanos() + Math.round(arrival * 1e9 / rate.perSecond()))
+                .takeWhile(nanos -> nanos < run.endNanos)
+                .filter(window::contains)
+                .count();
+        long invoked = run.events(ClientEvent.Invoked.class)
+                .filter(event -> window.contains(event.nanos()))
+                .count();
+        return due > 0 && invoked <= due ? OptionalDouble.of(due / rate.perSecond()) : OptionalDouble.empty();
+    }
+
     private void putWindow() {
         WindowResult window = run.result.window();
         LoadPeriods load = LoadPeriods.of(
@@ -222,7 +248,7 @@ final class Quantities implements ToDoubleFunction<String> {
                 Duration.ofNanos(window == null ? 0 : Math.round(window.fromSeconds() * 1e9)),
                 Duration.ofNanos(window == null ? 0 : Math.round(window.untilSeconds() * 1e9)));
         double seconds = onlyIf(!load.isEmpty(), load.nanosBetween(0, run.endNanos) / 1e9);
-        values.put("$windowSeconds", seconds);
+        values.put("$throughputSeconds", sparseSeconds(load).orElse(seconds));
         values.put(
                 "$drainedBacklog",
                 run.result.caveats().stream()
