@@ -10,7 +10,7 @@ public final class RuntimeRevision {
     public static final int FIRST = 1;
 
     /** The revision of runs whose scenario names none. */
-    public static final int LATEST = 9;
+    public static final int LATEST = 10;
 
     private RuntimeRevision() {}
 

@@ -40,6 +40,7 @@ class GoldenRunsTest {
             revision 7: threads=7dfb8b03 preempted=9450e30e files=b7afdbe3 sockets=7f91ff20 environment=82cdc6dc
             revision 8: threads=7dfb8b03 preempted=9450e30e files=b7afdbe3 sockets=7f91ff20 environment=82cdc6dc
             revision 9: threads=7dfb8b03 preempted=9450e30e files=b7afdbe3 sockets=7f91ff20 environment=82cdc6dc
+            revision 10: threads=7dfb8b03 preempted=9450e30e files=b7afdbe3 sockets=7f91ff20 environment=82cdc6dc
             """;
 
     private static final long STEP_NANOS = 1_000_000;
