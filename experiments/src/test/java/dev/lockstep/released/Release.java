@@ -11,7 +11,8 @@ record Release(String commit, int firstRevision, int latestRevision) {
             new Release("72a7814", 5, 5),
             new Release("97b98fb04", 6, 6),
             new Release("f70e39b19", 7, 7),
-            new Release("149ff8f94", 8, 8));
+            new Release("149ff8f94", 8, 8),
+            new Release("0644b355d", 9, 9));
 
     boolean isNewest() {
         return equals(ALL.get(ALL.size() - 1));
