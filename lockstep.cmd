@@ -61,7 +61,7 @@ if /i "%HERE%"=="%CD%\" set "CALLED=.\lockstep"
 for %%f in (lockstep.cmd) do if /i "%%~$PATH:f"=="%HERE%lockstep.cmd" set "CALLED=lockstep"
 rem Spark uses the JDK's direct buffers.
 set "OPENS=--add-opens=java.base/sun.nio.ch=ALL-UNNAMED --add-opens=java.base/java.nio=ALL-UNNAMED"
-"%JAVA%" -XX:+IgnoreUnrecognizedVMOptions --enable-native-access=ALL-UNNAMED %OPENS% %COLLECTOR% %HEAP% %LOCKSTEP_JAVA_OPTS% "-Dlockstep.command=%CALLED%" dev.lockstep.cli.Lockstep %*
+"%JAVA%" -XX:+IgnoreUnrecognizedVMOptions --enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow %OPENS% %COLLECTOR% %HEAP% %LOCKSTEP_JAVA_OPTS% "-Dlockstep.command=%CALLED%" dev.lockstep.cli.Lockstep %*
 exit /b %ERRORLEVEL%
 
 rem Clears the variable named by the second argument if the user's options contain the first.

@@ -57,6 +57,8 @@
     <test.forks>1</test.forks>
     <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.jit>
     <test.reports>surefire-reports</test.reports>
+    <!-- DuckDB loads a native library, and Kryo and Netty use sun.misc.Unsafe. Without these options, JDK 24 and newer warn of both. -->
+    <jvm.permissions>--enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow</jvm.permissions>
     <!-- Set by the profile coverage. -->
     <test.agent/>
     <!-- Set by the profile huge-pages. -->
@@ -433,7 +435,7 @@
           <forkCount>${test.forks}</forkCount>
           <!-- Tests that measure the heap need every full collection to compact it completely. -->
           <argLine>@{test.agent} -Dfile.encoding=UTF-8 -XX:+IgnoreUnrecognizedVMOptions -XX:+UseSerialGC -XX:NewSize=256m
-            -XX:MarkSweepAlwaysCompactCount=1 -XX:MetaspaceSize=256m ${test.pages} ${test.jit}</argLine>
+            -XX:MarkSweepAlwaysCompactCount=1 -XX:MetaspaceSize=256m ${test.pages} ${test.jit} ${jvm.permissions}</argLine>
           <reportsDirectory>${project.build.directory}/${test.reports}</reportsDirectory>
           <properties>
             <configurationParameters>jqwik.tries.default = ${test.tries}</configurationParameters>
@@ -599,7 +601,7 @@
         </configuration>
         <executions>
           <execution>
-            <!-- Everywhere: nothing depends on the default locale, charset or time zone. -->
+            <!-- Everywhere: nothing depends on the default locale, charset or time zone, or on the intrinsics of newer JDKs. -->
             <id>defaults</id>
             <phase>${api-check.phase}</phase>
             <goals>
@@ -609,6 +611,9 @@
               <bundledSignatures>
                 <bundledSignature>jdk-unsafe</bundledSignature>
               </bundledSignatures>
+              <signaturesFiles>
+                <signaturesFile>${signatures.directory}/newer-intrinsics.txt</signaturesFile>
+              </signaturesFiles>
             </configuration>
           </execution>
           <execution>

@@ -338,7 +338,8 @@
   "display_name": "Java with Lockstep",
   "language": "java",
   "argv": [
-    "${java.home}/bin/java", "-Djava.awt.headless=true", "-cp", "${class.path}",
+    "${java.home}/bin/java", "-Djava.awt.headless=true", "--enable-native-access=ALL-UNNAMED", "-Dsun.misc.unsafe.memory.access=allow",
+    "-cp", "${class.path}",
     "org.rapaio.jupyter.kernel.MainApp", "{connection_file}"
   ],
   "interrupt_mode": "signal"

@@ -33,7 +33,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <!-- The JVM options that spark-submit passes. -->
-          <argLine>-Dfile.encoding=UTF-8 -XX:+IgnoreUnrecognizedVMOptions
+          <argLine>-Dfile.encoding=UTF-8 -XX:+IgnoreUnrecognizedVMOptions ${jvm.permissions}
             --add-opens=java.base/java.lang=ALL-UNNAMED
             --add-opens=java.base/java.lang.invoke=ALL-UNNAMED
             --add-opens=java.base/java.lang.reflect=ALL-UNNAMED

@@ -194,7 +194,7 @@ public record HuntReport(Hunt hunt, List<Prey> prey) {
     static long cleanRunsNeeded(long failed, long runs) {
         double rate = new BetaDistribution(null, (double) failed, (double) Math.max(0, runs - failed) + 1)
                 .inverseCumulativeProbability(1 - CONFIDENCE);
-        return (long) Math.ceil(Math.log(1 - CONFIDENCE) / Math.log1p(-rate));
+        return (long) Math.ceil(Math.log(1 - CONFIDENCE) / StrictMath.log1p(-rate));
     }
 
     private FailureGroups groupedByShape() {

@@ -70,7 +70,7 @@ public final class WaitControls {
      * already idle.
      */
     private double expectedWait(double busyNanos) {
-        return busyNanos <= 0 ? 0 : busyNanos + Math.expm1(-ratePerNano * busyNanos) / ratePerNano;
+        return busyNanos <= 0 ? 0 : busyNanos + StrictMath.expm1(-ratePerNano * busyNanos) / ratePerNano;
     }
 
     private long firstFree() {

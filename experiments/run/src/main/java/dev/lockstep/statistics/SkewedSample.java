@@ -62,6 +62,8 @@ final class SkewedSample {
     /** Adjusts a quantile of Student's t for skewness, using a Cornish-Fisher expansion. */
     private double adjustedQuantile(double quantile) {
         double beta = skewness / (6 * Math.sqrt(count));
-        return Math.abs(beta) < NO_SKEWNESS ? quantile : (Math.cbrt(1 + 6 * beta * (quantile - beta)) - 1) / (2 * beta);
+        return Math.abs(beta) < NO_SKEWNESS
+                ? quantile
+                : (StrictMath.cbrt(1 + 6 * beta * (quantile - beta)) - 1) / (2 * beta);
     }
 }
