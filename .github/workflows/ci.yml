@@ -1,6 +1,6 @@
 # Runs .ci/run for each change. Every night and on request, it runs each part of .ci/run --full in a job of its own.
 # The nightly run has a new seed, which all its parts and repeated attempts share. The others have the fixed seed.
-# On Windows and macOS, it runs the regular tests and the launcher.
+# It also runs the two commands of the README on newer JDKs, and on Windows and macOS.
 name: ci
 on:
   push:
@@ -64,10 +64,10 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          - os: windows-latest
-            launcher: .\lockstep.cmd
-          - os: macos-latest
-            launcher: ./lockstep
+          - {os: ubuntu-latest, java: 21, launcher: ./lockstep}
+          - {os: ubuntu-latest, java: 25, launcher: ./lockstep}
+          - {os: windows-latest, java: 17, launcher: .\lockstep.cmd}
+          - {os: macos-latest, java: 17, launcher: ./lockstep}
     runs-on: ${{ matrix.os }}
     timeout-minutes: 45
     steps:
@@ -75,12 +75,12 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: ${{ matrix.java }}
           cache: maven
       - run: mvn --batch-mode --fail-at-end verify
       - run: ${{ matrix.launcher }} run raft-across-regions
       - if: failure()
         uses: actions/upload-artifact@v5
         with:
-          name: test-reports-${{ matrix.os }}
+          name: test-reports-${{ matrix.os }}-${{ matrix.java }}
           path: '**/target/surefire-reports*/*.txt'
