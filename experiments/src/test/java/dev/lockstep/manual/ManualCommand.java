@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * @param text the line, without the name of the program
  * @param sample what the manual shows of its output, empty if nothing
  */
-record ManualCommand(String page, String text, List<String> sample) {
+public record ManualCommand(String page, String text, List<String> sample) {
 
     private static final String PROGRAM = "./lockstep ";
     /** A word of a shell: pieces in quotes or without. */
@@ -49,7 +49,7 @@ record ManualCommand(String page, String text, List<String> sample) {
     }
 
     /** The words of a line, as a shell makes them. */
-    static List<String> words(String line) {
+    public static List<String> words(String line) {
         List<String> words = new ArrayList<>();
         Matcher word = WORD.matcher(line);
         while (word.find()) {

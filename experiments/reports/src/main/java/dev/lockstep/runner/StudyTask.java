@@ -4,6 +4,7 @@ import dev.lockstep.report.Outcome;
 import dev.lockstep.runlog.RunLog;
 import dev.lockstep.sweep.Cell;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A study whose input has been validated. It is run once. */
 public interface StudyTask {
@@ -15,8 +16,18 @@ public interface StudyTask {
      * @param setUp the first line of the output
      * @param rows the cells of the table, or the one scenario that a search changes
      * @param runs the number of runs, or 0 if that depends on their results
+     * @param experiment the experiment of the catalog that executes the runs, if its parameters are varied
      */
-    record Plan(String name, String setUp, List<Cell> rows, int runs) {}
+    record Plan(
+            String name,
+            String setUp,
+            List<Cell> rows,
+            int runs,
+            @Nullable String experiment) {
+        public Plan(String name, String setUp, List<Cell> rows, int runs) {
+            this(name, setUp, rows, runs, null);
+        }
+    }
 
     Plan plan();
 

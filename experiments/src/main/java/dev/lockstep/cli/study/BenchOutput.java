@@ -92,7 +92,7 @@ final class BenchOutput implements SweepOutput {
         List<Advice> advices = advice.recommendations().stream()
                 .map(one -> new Advice(
                         one,
-                        CommandLines.of(
+                        CommandLines.withProtocols(
                                 rerunArguments.apply(one.name(), one.proposal().assignments()))))
                 .toList();
         return new BenchReport(suite, result, grades, longRuns, advices, spawning);

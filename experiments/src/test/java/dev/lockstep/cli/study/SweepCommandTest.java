@@ -150,7 +150,7 @@ class SweepCommandTest {
                 .contains("planted defect");
         assertThat(output.err.lines().reduce("", (before, last) -> last))
                 .startsWith("to reproduce this run: ")
-                .endsWith(" run echo-test --set options.throwAfter=-1 --set \"description=a 'b\" --seed 4");
+                .containsPattern(" run .*aborted-.*\\.yaml\"? --seed 4$");
         assertThat(Files.readAllLines(folder.resolve("runs.jsonl"))).hasSize(2);
     }
 

@@ -1,0 +1,61 @@
+package dev.lockstep.runner;
+
+import dev.lockstep.node.RuntimeRevision;
+import dev.lockstep.scenario.MetricSelection;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.store.AtomicFiles;
+import dev.lockstep.store.CommandForm;
+import dev.lockstep.store.FileNames;
+import dev.lockstep.sweep.Cell;
+import dev.lockstep.sweep.FitCells;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Builds the {@code run} command that repeats one run of a study.
+ *
+ * @param experiment the experiment of the catalog that executed the runs, or null if they are runs of their scenarios
+ * @param directory where to save a scenario
+ * @param prefix the start of that file's name
+ */
+public record RepeatCommand(@Nullable String experiment, Path directory, String prefix) {
+
+    /** Returns the arguments. The scenario is saved, unless an experiment derives the run from it. */
+    public List<String> arguments(Cell cell, long seed) {
+        List<String> arguments = new ArrayList<>(List.of("run"));
+        if (experiment == null) {
+            arguments.addAll(List.of(CommandForm.operand(save(cell).toString()), "--seed", String.valueOf(seed)));
+        } else {
+            arguments.add(experiment);
+            assignments(cell).forEach(assignment -> arguments.addAll(List.of("--set", assignment)));
+            // with --seed, the experiment would run all its trials
+            arguments.addAll(List.of("--seeds", String.valueOf(seed)));
+        }
+        MetricSelection.of(cell.scenario())
+                .constants()
+                .values()
+                .forEach(constant -> arguments.addAll(List.of("--measure", constant)));
+        return arguments;
+    }
+
+    private Path save(Cell cell) {
+        Scenario scenario = cell.scenario();
+        Path file = directory.resolve(
+                FileNames.of(prefix, scenario.name(), "-" + cell.scenarioHash().substring(0, 8) + ".yaml"));
+        AtomicFiles.write(file, scenario.toYaml());
+        return file;
+    }
+
+    /** A resumed sweep has the revision of the release that began it, which none of its parameters names. */
+    private static List<String> assignments(Cell cell) {
+        List<String> assignments = new ArrayList<>(FitCells.standaloneAssignments(cell));
+        int revision = cell.scenario().effectiveRevision();
+        if (revision < RuntimeRevision.LATEST && !cell.parameters().containsKey(ScenarioTree.REVISION)) {
+            assignments.add(ScenarioTree.REVISION + "=" + revision);
+        }
+        return assignments;
+    }
+}
