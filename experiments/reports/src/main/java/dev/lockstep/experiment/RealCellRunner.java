@@ -8,6 +8,7 @@ import dev.lockstep.metric.ResourceCoverage;
 import dev.lockstep.realtime.HeapUse;
 import dev.lockstep.runlog.RunLog;
 import dev.lockstep.scenario.Comparison;
+import dev.lockstep.scenario.DefaultDuration;
 import dev.lockstep.scenario.Machinery;
 import dev.lockstep.scenario.Prediction;
 import dev.lockstep.scenario.ProgressListener;
@@ -120,6 +121,7 @@ final class RealCellRunner {
      */
     void measure(RunLog log, Function<String, ProgressListener> step) {
         RealRun.payloadsOf(scenario, options.machinery(null)).warning().ifPresent(this::print);
+        DefaultDuration.realTimeWarning(scenario).ifPresent(warning -> print("warning: " + warning));
         JitSettling settling = new JitSettling(this::print);
         if (options.warmUp == null) {
             settling.warmedUp(warmUp(log.thresholds(), step.apply("warm-up")));

@@ -125,10 +125,16 @@ record UserSettings(@Nullable UnsetFields unset, SettingOrigin origin) {
 
     /** Returns the fields with the defaults that the release of a revision wrote out, so that they equal those in its stored files. */
     ObjectNode asWrittenBy(int revision, ObjectNode fields) {
-        if (unset == null || !isWrittenOut() || RuntimeFeature.INDEPENDENT_FIELDS.isIn(revision)) {
+        if (unset == null || !isWrittenOut() || RuntimeFeature.DURATION_OF_WORKLOAD.isIn(revision)) {
             return fields;
         }
         ObjectNode former = fields.deepCopy();
+        if (isUnset(DefaultDuration.FIELD)) {
+            former.set(DefaultDuration.FIELD, LockstepMapper.json().toTree(DefaultDuration.USUAL));
+        }
+        if (RuntimeFeature.INDEPENDENT_FIELDS.isIn(revision)) {
+            return former;
+        }
         OmittedLoad.writeFullRate(former, unset);
         if (DefaultSize.of(fields, revision).isRecomputed() && isUnset(DefaultSize.NODES)) {
             former.set(DefaultSize.NODES, defaults(protocolOf(fields)).get(DefaultSize.NODES));
@@ -148,6 +154,13 @@ record UserSettings(@Nullable UnsetFields unset, SettingOrigin origin) {
     /** Removes the numbers of replicas and clients that the user has not set. */
     void removeDefaultSize(ObjectNode fields) {
         DefaultSize.FIELDS.stream().filter(this::isUnset).forEach(fields::remove);
+    }
+
+    /** Removes a duration that the user has not set, because it follows the workload. */
+    void removeDefaultDuration(ObjectNode fields) {
+        if (isUnset(DefaultDuration.FIELD)) {
+            fields.remove(DefaultDuration.FIELD);
+        }
     }
 
     /** Returns the fields with a size that follows their groups, protocol and preset, unless the user has set it. */
@@ -228,6 +241,10 @@ record UserSettings(@Nullable UnsetFields unset, SettingOrigin origin) {
         }
         if (fields.has(DefaultSize.CLIENTS) && bound.clients() != base.clients()) {
             all = all.without(DefaultSize.CLIENTS);
+        }
+        // a stored sweep omits a duration that follows the workload of each cell
+        if (!fields.has(DefaultDuration.FIELD) && RuntimeFeature.DURATION_OF_WORKLOAD.isIn(bound.effectiveRevision())) {
+            all = all.withParts(List.of(DefaultDuration.FIELD));
         }
         return all.withParts(OmittedLoad.in(fields))
                 .withAutomaticOf(bound.unset())

@@ -187,6 +187,14 @@ public record Trace(
         return stop == null || stop.compareTo(runTime) > 0 ? runTime : stop;
     }
 
+    /** Returns the time from the start until no operation is left, at the trace's speed. */
+    Duration length() {
+        List<TraceRow> recorded = lines().rows();
+        double nanos =
+                (double) recorded.get(recorded.size() - 1).atNanos() + (spreadOver == null ? 0 : spreadOver.toNanos());
+        return Duration.ofNanos(TraceLines.scaled(nanos, speed == null ? 1 : speed));
+    }
+
     /** Returns the operations in time order. */
     List<TraceRow> rows() {
         return scheduled().rows();

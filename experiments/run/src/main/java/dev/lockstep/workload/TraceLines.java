@@ -26,10 +26,15 @@ record TraceLines(
     /** Later than the end of any run, and early enough that sums of times do not overflow. */
     private static final long NEVER_NANOS = Long.MAX_VALUE / 4;
 
+    /** Returns the time at which a recorded time is replayed. */
+    static long scaled(double nanos, double speed) {
+        return Math.min(Math.round(nanos / speed), NEVER_NANOS);
+    }
+
     /** Returns a copy whose times are divided by {@code speed}. */
     TraceLines atSpeed(double speed) {
         List<TraceRow> scaled = rows.stream()
-                .map(row -> row.at(Math.min(Math.round(row.atNanos() / speed), NEVER_NANOS)))
+                .map(row -> row.at(scaled((double) row.atNanos(), speed)))
                 .toList();
         return new TraceLines(scaled, hasCompareAndSet, highestClient, highestClientLine, notes, repeats);
     }

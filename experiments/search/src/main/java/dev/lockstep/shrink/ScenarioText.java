@@ -11,6 +11,7 @@ import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.fault.Trigger;
 import dev.lockstep.node.Internal;
+import dev.lockstep.scenario.DefaultDuration;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.workload.ClosedLoop;
 import dev.lockstep.workload.OpenLoop;
@@ -69,6 +70,7 @@ public final class ScenarioText {
         Scenario base = Scenario.builder(scenario.protocol())
                 .name(scenario.name())
                 .workload(defaults(scenario.workload()))
+                .duration(DefaultDuration.of(scenario))
                 .unvalidated();
         JsonNode shown = difference(fields, tree(base));
         List<String> lines = new ArrayList<>();

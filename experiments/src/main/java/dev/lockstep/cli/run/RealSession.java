@@ -19,6 +19,7 @@ import dev.lockstep.report.Outcome;
 import dev.lockstep.report.RealOutcome;
 import dev.lockstep.scenario.Comparison;
 import dev.lockstep.scenario.ConsoleProgress;
+import dev.lockstep.scenario.DefaultDuration;
 import dev.lockstep.scenario.Instruments;
 import dev.lockstep.scenario.Prediction;
 import dev.lockstep.scenario.Processes;
@@ -148,6 +149,7 @@ final class RealSession {
         Recorder recorder = session.startRecording(onThreads.name(), 2);
         String setUp = RealOutcome.setUp(onThreads, seed, hasProcesses);
         session.printSetUp(setUp);
+        DefaultDuration.realTimeWarning(onThreads).ifPresent(session::warn);
         Objects.requireNonNull(run).payloadWarning().ifPresent(session.messages()::println);
         if (metrics != null) {
             session.messages().println("metrics at " + metrics.url());

@@ -2,6 +2,7 @@ package dev.lockstep.scenario.engine;
 
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.SizedProtocol;
+import dev.lockstep.scenario.DefaultDuration;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.ReplicaSettings;
 import dev.lockstep.scenario.Scenario;
@@ -14,7 +15,10 @@ import java.util.function.Function;
 public final class EarlyWarnings {
 
     private static final List<Function<Scenario, Optional<String>>> KINDS = List.of(
-            scenario -> new ClusterMemory(scenario).warning(), EarlyWarnings::ofRecovery, EarlyWarnings::ofPreload);
+            scenario -> new ClusterMemory(scenario).warning(),
+            EarlyWarnings::ofRecovery,
+            EarlyWarnings::ofPreload,
+            DefaultDuration::simulationWarning);
 
     private EarlyWarnings() {}
 

@@ -31,6 +31,7 @@ import dev.lockstep.fault.RestartTurn;
 import dev.lockstep.fault.Trigger;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Cluster;
+import dev.lockstep.scenario.DefaultDuration;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import java.time.Duration;
@@ -187,7 +188,7 @@ public final class FaultExpansion {
             plan.requireGroups(scenario.groups());
             FaultTypeNames.require(scenario.protocol(), plan.faults());
             FaultTransports.require(scenario, plan.faults());
-            ScenarioValidation.checkFaultTimes(plan.faults(), scenario.duration());
+            ScenarioValidation.checkFaultTimes(plan.faults(), DefaultDuration.orSetIn(scenario));
         } catch (IllegalArgumentException e) {
             throw new InvalidInputException(String.valueOf(e.getMessage()).replaceFirst("^faults\\[\\d+]", path), e);
         }
@@ -355,7 +356,7 @@ public final class FaultExpansion {
 
     private FaultPlan repeated(FaultSyntax kind, FaultPlan once, ObjectNode fields) {
         FaultSyntax.Repetition repetition = LockstepMapper.json().bind(fields, FaultSyntax.Repetition.class);
-        Duration end = scenario.duration();
+        Duration end = DefaultDuration.orSetIn(scenario);
         Fault lastFault = once.faults().get(once.size() - 1);
         Duration last = lastFault.at();
         if (kind.type() == FaultSyntax.RollingRestart.class) {
