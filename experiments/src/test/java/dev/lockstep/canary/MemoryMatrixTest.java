@@ -4,12 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.canary.RetainingProtocol.Extent;
 import dev.lockstep.canary.RetainingProtocol.Holder;
+import dev.lockstep.realtime.Threads;
+import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckStatus;
+import dev.lockstep.scenario.RealRun;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,11 +50,15 @@ class MemoryMatrixTest {
     }
 
     private static RunResult run(Holder holder, Extent extent, String... settings) {
+        return Runner.run(scenario(holder, extent, settings), 1);
+    }
+
+    private static Scenario scenario(Holder holder, Extent extent, String... settings) {
         String yaml = "{protocol: retaining, nodes: 2, clients: 1, duration: 5m, checks: {leaks: true, watchdog: null},"
                 + " options: {holder: " + holder + ", extent: " + extent
                 + "}, workload: {openLoop: {arrivals: CONSTANT, rate: "
                 + RetainingProtocol.RATE + ", operations: {readShare: 0, keys: {count: 10}}}}}";
-        return Runner.run(ScenarioTree.parse(yaml).with(List.of(settings)).bind(), 1);
+        return ScenarioTree.parse(yaml).with(List.of(settings)).bind();
     }
 
     private static RunResult limited(Holder holder, Extent extent, String... settings) {
@@ -122,6 +132,34 @@ class MemoryMatrixTest {
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "WEAK_MAP")
     void aCacheThatIsStillFillingPassesInEachHolder(Holder holder) {
         assertCheck(run(holder, Extent.CACHE), "leaks", CheckStatus.PASSED, "");
+    }
+
+    /** The probes see the whole heap, so no other cell may run at the same time. */
+    @Matrix.Factory
+    @Tag("slow")
+    @Tag("canary")
+    List<DynamicTest> aLeakOfValuesOnRealThreadsDoesNotPass() {
+        Matrix matrix = new Matrix();
+        if (Matrix.IS_COMPLETE) {
+            matrix.add(
+                    "values",
+                    1,
+                    MemoryMatrixTest::leakValuesOnThreads,
+                    report -> assertThat(report.text())
+                            .startsWith(CheckStatus.UNDECIDED.name())
+                            .contains("values that nodes hold"));
+        }
+        return matrix.tests();
+    }
+
+    private static Report leakValuesOnThreads() {
+        Scenario scenario = scenario(Holder.LIST, Extent.VALUES, "duration=44s");
+        CheckResult leaks = new RealRun(scenario, 1, Threads.perReplica(), Duration.ofSeconds(2))
+                .execute().checks().stream()
+                        .filter(check -> check.name().equals("leaks"))
+                        .findFirst()
+                        .orElseThrow();
+        return new Report(leaks.status() == CheckStatus.FAILED, leaks.status().name() + ": " + leaks.reason());
     }
 
     @Test

@@ -12,6 +12,7 @@ import dev.lockstep.protocol.KeyValueOperation;
 import dev.lockstep.protocol.Outcome;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.protocol.RecordMessage;
+import dev.lockstep.protocol.Value;
 import java.io.ByteArrayOutputStream;
 import java.io.CharArrayWriter;
 import java.io.DataOutputStream;
@@ -59,7 +60,11 @@ public final class RetainingProtocol implements Protocol<RetainingProtocol.Optio
         /** Those after 280 s, which the ids of the operations tell even after a restart. */
         LATE,
         /** Those before 5 minutes, as if a fault of that length caused the leak. */
-        EARLY
+        EARLY,
+        /** None, but 12 MB are held for the requests from 2 s to 4 s of the load. */
+        BRIEF_PEAK,
+        /** None, but a large value of each request is. */
+        VALUES
     }
 
     /**
@@ -149,6 +154,7 @@ public final class RetainingProtocol implements Protocol<RetainingProtocol.Optio
         private final List<Object> ballast = new ArrayList<>();
         private final List<Request> log = new ArrayList<>();
         private final Map<String, Long> store = new TreeMap<>();
+        private final List<Value> values = new ArrayList<>();
         private int served;
 
         Replica(Options options, Consumer<String> receipts) {
@@ -169,15 +175,27 @@ public final class RetainingProtocol implements Protocol<RetainingProtocol.Optio
                 append(context.storage(), request);
             }
             served++;
+            holdValue(request);
             if (keeps(context.id(), request)) {
                 receipts.accept("x".repeat(200) + request.id());
             }
             context.send(from, new Response(request.id()));
         }
 
+        private void holdValue(Request request) {
+            if (options.extent() == Extent.VALUES) {
+                values.add(new Value("v" + request.id(), 200_000));
+            } else if (options.extent() == Extent.BRIEF_PEAK) {
+                values.clear();
+                if (request.id() >= 2 * RATE && request.id() < 4 * RATE) {
+                    values.add(new Value("peak", 12_000_000));
+                }
+            }
+        }
+
         private boolean keeps(int node, Request request) {
             return switch (options.extent()) {
-                case NONE -> false;
+                case NONE, BRIEF_PEAK, VALUES -> false;
                 case CACHE -> served < 180 * RATE;
                 case ALL -> true;
                 case ONE_NODE -> node == 1;

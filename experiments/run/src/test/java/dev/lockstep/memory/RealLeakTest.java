@@ -6,7 +6,13 @@ import dev.lockstep.data.RecordCopy;
 import dev.lockstep.kernel.Simulation;
 import dev.lockstep.measure.OperationCounts;
 import dev.lockstep.memory.LeakyProtocol.Keeps;
+import dev.lockstep.node.Message;
 import dev.lockstep.node.Node;
+import dev.lockstep.node.NodeContext;
+import dev.lockstep.node.Payloads;
+import dev.lockstep.node.Storage;
+import dev.lockstep.node.Timer;
+import dev.lockstep.protocol.Value;
 import dev.lockstep.realtime.HeapInspector.Heap;
 import dev.lockstep.realtime.HeapInspector.NodeProcess;
 import dev.lockstep.realtime.ResourceFigure;
@@ -22,11 +28,15 @@ import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.RealRun;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.UnstoredPayloads;
 import dev.lockstep.scenario.checks.HeapLeakCheck;
+import dev.lockstep.testing.RecordingContext;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -160,6 +170,62 @@ class RealLeakTest {
         assertThat(check.undecided())
                 .hasSize(excuse.isEmpty() ? 0 : 1)
                 .allMatch(doubt -> doubt.reason().contains(excuse));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 0, false", "0, 20, false", "10, 0, true", "10, 5, true"})
+    void payloadsThatOnlyNodesHoldLeaveTheCheckUndecidedIfTheyGrow(double perProbe, double swing, boolean isUndecided) {
+        List<ResourceSample> samples = new ArrayList<>();
+        SortedMap<Long, Double> payloads = new TreeMap<>();
+        for (int probe = 2; probe < 60; probe++) {
+            double mebibytes = perProbe * probe + swing * (probe % 3);
+            payloads.put(probe * PROBE_NANOS, mebibytes);
+            samples.add(new ResourceSample(
+                    probe * PROBE_NANOS,
+                    Map.of(ResourceFigure.LIVE_HEAP, 10 + mebibytes, ResourceFigure.RETAINED_HEAP, mebibytes)));
+        }
+        SortedMap<String, Number> measures = new TreeMap<>();
+        UnstoredPayloads.addTo(measures, payloads, Duration.ZERO);
+        RealResult result = RecordCopy.with(RecordCopy.with(shortRun(), "samples", samples), "measures", measures);
+
+        HeapLeakCheck check = new HeapLeakCheck(LeakCheckTest.scenario(Keeps.CHAIN), result, LeakSuspects.of(result));
+
+        assertThat(check.leak()).isEmpty();
+        assertThat(check.undecided())
+                .hasSize(isUndecided ? 1 : 0)
+                .allMatch(doubt -> doubt.reason().contains("values that nodes hold"));
+        assertThat(check.examined().reason().contains("would have shown")).isEqualTo(!isUndecided);
+    }
+
+    @Test
+    void onlyThePayloadsThatAreInNeitherStorageNorACheckHaveATrend() {
+        List<Value> values = new ArrayList<>();
+        Payloads.attach(new Payloads(0));
+        try {
+            IntStream.of(1, 2, 4).forEach(mebibytes -> values.add(new Value("v", mebibytes << 20)));
+        } finally {
+            Payloads.attach(null);
+        }
+        Storage storage = new RecordingContext(0).storage();
+        storage.append(values.get(0), 1);
+        Node node = new Holding(List.of(values.get(0), values.get(1)));
+        HeapSuspects suspects = new HeapSuspects(new LeakyProtocol());
+
+        suspects.retainedBytes(new Heap(
+                0, 12, 4, Map.of(), List.of(values), List.of(new NodeProcess(node, storage)), objects -> true));
+
+        assertThat(suspects.unstoredPayloads().get(0L)).isBetween(1.99, 2.01);
+    }
+
+    private record Holding(List<Value> values) implements Node {
+        @Override
+        public void start(NodeContext context) {}
+
+        @Override
+        public void receive(NodeContext context, int from, Message message) {}
+
+        @Override
+        public void timeout(NodeContext context, Timer timer) {}
     }
 
     @Test

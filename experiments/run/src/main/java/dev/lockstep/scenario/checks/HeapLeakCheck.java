@@ -16,6 +16,7 @@ import dev.lockstep.scenario.LeakSuspects;
 import dev.lockstep.scenario.ProcessMetric;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.UnstoredPayloads;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -49,6 +50,8 @@ public final class HeapLeakCheck implements Invariant {
         } else if (growth.isEmpty()) {
             doubt = "every heap must be probed for at least " + HeapGrowth.MIN_SECONDS
                     + "s after the warm-up, without --no-leak-check";
+        } else if (UnstoredPayloads.doubt(measured).isPresent()) {
+            doubt = UnstoredPayloads.doubt(measured).orElseThrow();
         } else if (heaps(measured)
                 .anyMatch(heap -> heap.isSuspect((double) scenario.duration().toSeconds()))) {
             doubt = "the live heap grows, but not steadily; a longer run or virtual time shows whether it is bounded";
@@ -71,7 +74,10 @@ public final class HeapLeakCheck implements Invariant {
 
     /** Describes what a pass does not cover. */
     private static String caveat(RealResult measured) {
-        double margin = heaps(measured).mapToDouble(HeapGrowth::margin).max().orElseThrow();
+        double margin = Stream.concat(heaps(measured), UnstoredPayloads.withHeap(measured).stream())
+                .mapToDouble(HeapGrowth::margin)
+                .max()
+                .orElseThrow();
         double excluded = HeapGrowth.ofRetained(measured);
         String text = String.format(Locale.ROOT, "a leak of %.1f MiB per minute would have shown", margin);
         return excluded > margin

@@ -3,13 +3,18 @@ package dev.lockstep.scenario.checks;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.lockstep.realtime.Threads;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.KnownFailure;
+import dev.lockstep.scenario.RealResult;
+import dev.lockstep.scenario.RealRun;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.results.CheckText;
+import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -74,6 +79,18 @@ class KnownFailuresTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new KnownFailure("A", message, null))
                 .withMessageStartingWith("message=");
+    }
+
+    @Test
+    @Tag("ci")
+    void aRealRunThatAKnownFailureEndsHasNotReachedItsTimeLimit() {
+        Scenario scenario = Scenario.fromYaml(
+                "{protocol: faulty, options: {bug: EXIT}, checks: {known: [{name: A, message: exits with status 3}]}}");
+
+        RealResult result = new RealRun(scenario, 1, Threads.perReplica(), Duration.ZERO).execute();
+
+        assertThat(result.stopped()).isEqualTo("VIOLATION");
+        assertThat(CheckStatus.of(result.checks())).isEqualTo(CheckStatus.UNDECIDED);
     }
 
     private static String knownLines(RunResult result) {
