@@ -107,6 +107,7 @@ public final class RemoteRuns implements RunExecutor {
         request.put("scenarioHash", cell.scenarioHash());
         request.put("scenario", cell.scenario());
         request.put("metrics", MetricSelection.of(cell.scenario()).constants().values());
+        request.put("inspectsMemory", MetricSelection.of(cell.scenario()).needsEveryInspection());
         request.put("experiment", plan.choice().experiment());
         return LockstepMapper.json().write(request);
     }
@@ -167,7 +168,8 @@ public final class RemoteRuns implements RunExecutor {
                 .properties()
                 .forEach(
                         field -> parameters.put(field.getKey(), field.getValue().textValue()));
-        MetricSelection metrics = MetricSelection.NONE;
+        MetricSelection metrics = MetricSelection.NONE.withSampledAmong(
+                name -> fields.path("inspectsMemory").asBoolean());
         for (JsonNode constant : fields.path("metrics")) {
             metrics = MetricConstants.with(metrics, constant.asText());
         }

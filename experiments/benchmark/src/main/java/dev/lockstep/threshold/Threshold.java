@@ -5,6 +5,7 @@ import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.NumberText;
 import dev.lockstep.measure.ErrorBudget;
 import dev.lockstep.measure.LatencyStatistic;
+import dev.lockstep.memory.MemoryMetrics;
 import dev.lockstep.metric.Grader;
 import dev.lockstep.metric.HeapProbing;
 import dev.lockstep.metric.MetricRegistry;
@@ -13,7 +14,9 @@ import dev.lockstep.metric.ResourceMetrics;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.scenario.HeapGrowth;
 import dev.lockstep.scenario.MissingPayloads;
+import dev.lockstep.scenario.ResourceValues;
 import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.UnstoredPayloads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -107,6 +110,15 @@ final class Threshold {
         return Optional.ofNullable(window);
     }
 
+    boolean boundsMemory() {
+        return MemoryMetrics.OF_INSPECTIONS.contains(metric());
+    }
+
+    /** Returns whether the result of a run that was not watched may lack what this threshold needs. */
+    boolean needsWatch() {
+        return window != null || boundsMemory();
+    }
+
     boolean isEvaluated() {
         return runs > 0;
     }
@@ -124,18 +136,28 @@ final class Threshold {
     void add(RunResult result, Map<String, Double> extraMetrics, WindowWatch watch, String run) {
         OptionalDouble value =
                 window == null ? measure.value(result, extraMetrics) : addWindows(watch.monitorOf(window), run);
-        if (HeapProbing.distorts(metric(), result)) {
+        if (isAbandoned(result)) {
+            value = OptionalDouble.empty();
+            whyAbsent = "no value: a known failure ended the run";
+        } else if (HeapProbing.distorts(metric(), result)) {
             value = OptionalDouble.empty();
             whyAbsent = "no value: " + HeapProbing.DISTORTED;
         } else if (MissingPayloads.invalidate(metric(), result.measures())) {
             value = OptionalDouble.empty();
             whyAbsent = "no value: " + MissingPayloads.REASON;
         }
+        if (boundsMemory() && MemoryMetrics.areSampled(result.lowerBounds())) {
+            hint = "; the run skipped inspections of its memory, so call Thresholds.watch before it";
+        } else if (metric().equals(ResourceValues.HEAP_TREND) && UnstoredPayloads.growIn(result.measures())) {
+            hint = "; it excludes the values that nodes hold, which grow";
+        }
         runs++;
         OptionalDouble graded = graded(value, result);
         violations += Grader.meets(graded, relation, bound) ? 0 : 1;
         if (value.isEmpty()) {
-            ResourceMetrics.requireMeasurable(metric(), result);
+            if (!isAbandoned(result)) {
+                ResourceMetrics.requireMeasurable(metric(), result);
+            }
             firstWithoutValue = missing++ == 0 ? run : firstWithoutValue;
         } else if (worstRun == null || relation.isWorse(graded.getAsDouble(), worstGraded, bound)) {
             worst = value.getAsDouble();
@@ -144,6 +166,11 @@ final class Threshold {
             isWorstLowerBound = isLowerBound(result);
             worstRun = run;
         }
+    }
+
+    /** A known failure fails no check, but the metrics of a run that it ends describe only the time before it. */
+    private static boolean isAbandoned(RunResult result) {
+        return result.held() && result.stopped().equals("VIOLATION");
     }
 
     private boolean isLowerBound(RunResult result) {
@@ -262,7 +289,9 @@ final class Threshold {
                     relation,
                     bound);
         }
-        OptionalDouble value = HeapProbing.distorts(metric(), result) ? OptionalDouble.empty() : measure.value(result);
+        OptionalDouble value = isAbandoned(result) || HeapProbing.distorts(metric(), result)
+                ? OptionalDouble.empty()
+                : measure.value(result);
         return Grader.excess(graded(value, result), relation, bound);
     }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.measure.ErrorBudget;
+import dev.lockstep.memory.MemoryMetrics;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.ResourceCoverage;
 import dev.lockstep.metric.ResourceMetrics;
@@ -55,6 +56,8 @@ public final class Thresholds {
     private final Map<RunKey, WindowWatch> prepared = new ConcurrentHashMap<>();
 
     private record RunKey(Scenario scenario, long seed) {}
+
+    private record Watched(RunResult result, WindowWatch watch) {}
 
     private Thresholds(List<Threshold> thresholds) {
         this.thresholds = List.copyOf(thresholds);
@@ -151,17 +154,24 @@ public final class Thresholds {
     }
 
     /**
-     * Evaluates a simulated run of a scenario. If a threshold is windowed and the run was not passed to
-     * {@link #prepare}, it is simulated again.
+     * Evaluates a simulated run of a scenario. If it was not passed to {@link #prepare}, and lacks the windows or the
+     * inspections of memory that a threshold needs, it is simulated again.
      *
      * @throws InvalidInputException if that gives a different run
      */
     @Internal
     public void addSimulated(Scenario scenario, RunResult result, Map<String, Double> extraMetrics, String run) {
         WindowWatch watch = hasWindows() ? prepared.remove(new RunKey(scenario, result.seed())) : WindowWatch.NONE;
-        if (result.held()) {
-            // the watch may be that of an equal run which is still executing
-            add(result, extraMetrics, watch == null || !watch.hasEnded() ? repeat(scenario, result) : watch, run);
+        if (!result.held()) {
+            return;
+        }
+        boolean lacksInspections = boundsMemory() && MemoryMetrics.areSampled(result.lowerBounds());
+        // the watch may be that of an equal run which is still executing
+        Watched whole = watch == null || !watch.hasEnded() || lacksInspections
+                ? repeat(scenario, result)
+                : new Watched(result, watch);
+        for (Threshold threshold : thresholds) {
+            threshold.add(threshold.boundsMemory() ? whole.result : result, extraMetrics, whole.watch, run);
         }
     }
 
@@ -173,16 +183,20 @@ public final class Thresholds {
         }
     }
 
-    private WindowWatch repeat(Scenario scenario, RunResult result) {
+    private Watched repeat(Scenario scenario, RunResult result) {
         Run run = Runner.prepare(scenario, result.seed());
         WindowWatch watch = watch(run, alert -> {});
-        if (!run.execute(ProgressListener.NONE).fingerprint().equals(result.fingerprint())) {
-            throw new InvalidInputException(
-                    "threshold " + windowed().get(0).threshold() + " cannot be evaluated: scenario "
-                            + scenario.name() + " with seed " + result.seed()
-                            + " does not reproduce the run, which an experiment or another version has changed");
+        RunResult again = run.execute(ProgressListener.NONE);
+        if (!again.fingerprint().equals(result.fingerprint())) {
+            Threshold first = thresholds.stream()
+                    .filter(Threshold::needsWatch)
+                    .findFirst()
+                    .orElseThrow();
+            throw new InvalidInputException("threshold " + first.text() + " cannot be evaluated: scenario "
+                    + scenario.name() + " with seed " + result.seed()
+                    + " does not reproduce the run, which an experiment or another version has changed");
         }
-        return watch;
+        return new Watched(again, watch);
     }
 
     /**
@@ -234,14 +248,21 @@ public final class Thresholds {
         return thresholds.stream().anyMatch(threshold -> threshold.window().isPresent());
     }
 
+    private boolean boundsMemory() {
+        return thresholds.stream().anyMatch(Threshold::boundsMemory);
+    }
+
     /**
-     * Evaluates the windowed thresholds while a run executes, which does not change the run. Call this before the run,
-     * from any thread.
+     * Evaluates the windowed thresholds while a run executes, and has it skip no inspection of a memory limit if a threshold
+     * needs them. Neither changes the run. Call this before the run, from any thread.
      *
      * @param alerts called when a threshold is crossed or met again, at most 11 times for each, possibly on another
      *     thread of the run
      */
     public WindowWatch watch(Run run, Consumer<ThresholdAlert> alerts) {
+        if (boundsMemory()) {
+            run.measureMemoryAlways();
+        }
         return watch(
                 monitor -> {
                     if (monitor.rule().resource().isPresent()) {
@@ -280,6 +301,8 @@ public final class Thresholds {
     public void prepare(Run run) {
         if (hasWindows()) {
             prepared.put(new RunKey(run.scenario(), run.seed()), watch(run, alert -> {}));
+        } else if (boundsMemory()) {
+            run.measureMemoryAlways();
         }
     }
 

@@ -1,10 +1,12 @@
 package dev.lockstep.tuning;
 
 import com.google.common.collect.ImmutableMap;
+import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.MetricSelection;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.threshold.Thresholds;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -54,7 +56,10 @@ public record Setting(Map<String, String> changes) {
 
     /** Like {@link #applyTo(ScenarioTree)}, with the metrics that the plan measures. */
     Scenario applyTo(ScenarioTree source, TuningPlan plan) {
-        return MetricSelection.of(plan.scenario()).applyTo(applyTo(source));
+        Thresholds bounds = Thresholds.parse(plan.bounds(), MetricRegistry.of(plan.scenario()));
+        return MetricSelection.of(plan.scenario())
+                .withSampledAmong(name -> name.equals(plan.goal().name()) || bounds.constrains(name))
+                .applyTo(applyTo(source));
     }
 
     /** Returns the changes in {@code --set} syntax. */

@@ -1,6 +1,8 @@
 package dev.lockstep.memory;
 
 import dev.lockstep.protocol.Metric;
+import java.util.Collection;
+import java.util.List;
 
 /** The metrics of the replicas' memory in virtual time. */
 public final class MemoryMetrics {
@@ -10,6 +12,9 @@ public final class MemoryMetrics {
     public static final String GROWTH = "stateGrowthBytesPerMinute";
     public static final String KILLS = "outOfMemoryKills";
     public static final String LIMIT_SHARE = "memoryMaxShare";
+
+    /** The metrics that are exact only if no inspection of the memory limits is skipped. */
+    public static final List<String> OF_INSPECTIONS = List.of(MAX, LIMIT_SHARE, KILLS);
 
     private static final String NO_LIMIT = "no replica has a memory limit";
 
@@ -38,4 +43,9 @@ public final class MemoryMetrics {
             .absentWhen(NO_LIMIT);
 
     private MemoryMetrics() {}
+
+    /** Returns whether the lower bounds of a run show that it skipped inspections. */
+    public static boolean areSampled(Collection<String> lowerBounds) {
+        return lowerBounds.contains(LIMIT_SHARE) && !lowerBounds.contains(KILLS);
+    }
 }

@@ -2,6 +2,7 @@ package dev.lockstep.scenario;
 
 import com.google.common.collect.ImmutableMap;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.memory.MemoryMetrics;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.scenario.syntax.ProtocolTypes;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -71,6 +73,23 @@ public record MetricSelection(List<String> names, List<Metric> added, Map<String
         return new MetricSelection(
                         names, Stream.concat(added.stream(), Stream.of(metric)).toList(), fields)
                 .with(metric.name());
+    }
+
+    /** Selects the metrics that a gate needs, among those that a run may otherwise only sample. */
+    public MetricSelection withSampledAmong(Predicate<String> isNeeded) {
+        Stream<String> needed = MemoryMetrics.OF_INSPECTIONS.stream().filter(isNeeded);
+        return new MetricSelection(
+                Stream.concat(names.stream(), needed).distinct().toList(), added, constants);
+    }
+
+    /** Returns whether a run must skip no inspection of its memory limits. */
+    public boolean needsEveryInspection() {
+        return names.stream().anyMatch(MemoryMetrics.OF_INSPECTIONS::contains);
+    }
+
+    /** Returns whether a run measures more with this selection than without it. */
+    public boolean extendsRuns() {
+        return !added.isEmpty() || needsEveryInspection();
     }
 
     public boolean adds(String name) {

@@ -25,7 +25,7 @@ final class GateOptions {
     private boolean isAll;
 
     MetricSelection selection(SweepPlan plan) {
-        return MetricConstants.select(measures, plan::metrics);
+        return MetricConstants.select(measures, plan::metrics).withSampledAmong(name -> isAll);
     }
 
     GateChoice choice(SweepPlan plan) {

@@ -13,6 +13,7 @@ import dev.lockstep.node.Node;
 import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.scenario.Memory;
+import dev.lockstep.scenario.MetricSelection;
 import dev.lockstep.scenario.ReplicaSettings;
 import dev.lockstep.scenario.checks.RunChecks;
 import java.util.Locale;
@@ -20,14 +21,17 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Kills the replicas whose state exceeds their memory limit. Each inspection is an event of the run, so that a kill is
  * the same however the run is driven.
  *
  * <p>An inspection visits every object. While all replicas have stayed far below their limits, those that would dominate
- * the cost of the run are skipped, and the peak is then only a lower bound.
+ * the cost of the run are skipped, and the peak is then only a lower bound. If the user needs the metrics, such an inspection
+ * still measures, but neither kills nor moves a later one, so that the run stays the same.
  */
 final class MemoryLimits implements HostAction {
 
@@ -60,6 +64,14 @@ final class MemoryLimits implements HostAction {
     /** The nodes whose latest inspection was skipped. One that crashes is still measured, in the state that it left. */
     private final SortedMap<Integer, Node> skipped = new TreeMap<>();
 
+    /** Measures instead of the skipped inspections, apart from the work that decides which are skipped. */
+    private final NodeSizes extraSizes = new NodeSizes();
+
+    /** The replicas that were too large at a skipped inspection, and have not been killed since. */
+    private final SortedSet<Integer> spared = new TreeSet<>();
+
+    private boolean measuresAlways;
+    private boolean isNear;
     private long inspectedNanos;
     private boolean hasSkipped;
     private boolean isUndecided;
@@ -86,6 +98,12 @@ final class MemoryLimits implements HostAction {
         this.isSparse = RuntimeFeature.SPARSE_MEMORY_INSPECTION.isIn(
                 components.scenario().effectiveRevision());
         this.limits = ReplicaSettings.memoryLimits(components.scenario());
+        this.measuresAlways = MetricSelection.of(components.scenario()).needsEveryInspection();
+    }
+
+    /** Measures the replicas at every inspection from now on. */
+    void measureAlways() {
+        measuresAlways = true;
     }
 
     /** Schedules the first inspection, if there is a limit. It follows the start of the nodes. */
@@ -116,19 +134,26 @@ final class MemoryLimits implements HostAction {
 
     private boolean maySkip() {
         return isSparse
-                && maxFraction < NEAR_FRACTION
+                && !isNear
                 && sizes.work() > SPARSE_FREE_WORK + SPARSE_WORK_PER_EVENT * simulation.events()
                 && simulation.nowNanos() - inspectedNanos < MAX_GAP_NANOS;
     }
 
     private void skip() {
-        hasSkipped = true;
-        for (int replica : limits.keySet()) {
+        hasSkipped |= !measuresAlways;
+        limits.forEach((replica, memory) -> {
             Node node = simulation.node(replica);
             if (node != null) {
                 skipped.put(replica, node);
+                if (measuresAlways
+                        && extraSizes
+                                .of(node, null)
+                                .map(state -> recordPeak(replica, memory, state) > 1)
+                                .orElse(true)) {
+                    spared.add(replica);
+                }
             }
-        }
+        });
     }
 
     private void inspect() {
@@ -141,6 +166,9 @@ final class MemoryLimits implements HostAction {
                 inspectAsInOlderRevisions(replica, memory, node, isWithinBudget);
             }
         });
+        spared.forEach(
+                replica -> doubt(replica, "it was too large for a while, between two inspections that can kill it"));
+        spared.clear();
         skipped.clear();
         inspectedNanos = simulation.nowNanos();
     }
@@ -180,8 +208,15 @@ final class MemoryLimits implements HostAction {
         }
     }
 
-    /** Records a size, and returns its ratio to the limit. */
+    /** Records a size that decides about later inspections, and returns its ratio to the limit. */
     private double recordSize(int replica, Memory memory, FieldSize state) {
+        double fraction = recordPeak(replica, memory, state);
+        isNear |= fraction >= NEAR_FRACTION;
+        return fraction;
+    }
+
+    /** Records a size in the metrics, and returns its ratio to the limit. */
+    private double recordPeak(int replica, Memory memory, FieldSize state) {
         double fraction = (double) state.totalBytes()
                 / Objects.requireNonNull(memory.limit()).bytes();
         maxBytes = Math.max(maxBytes, state.totalBytes());
@@ -214,6 +249,7 @@ final class MemoryLimits implements HostAction {
                     + replica + " when idle");
         }
         kills++;
+        spared.remove(replica);
         String reason = "out of memory, with " + size + " and a limit of " + limit + "; its largest field is "
                 + state.largestField();
         if (skipped.containsKey(replica)) {
@@ -233,7 +269,9 @@ final class MemoryLimits implements HostAction {
                             isPeakOpen || sampled instanceof LowerBound, Math.max(sampled.longValue(), maxBytes)));
             metrics.put(MemoryMetrics.LIMIT_SHARE, LowerBound.when(isPeakOpen, maxFraction));
             // a run that stops early has no final inspection
-            metrics.put(MemoryMetrics.KILLS, LowerBound.when(isUndecided || !skipped.isEmpty(), kills));
+            metrics.put(
+                    MemoryMetrics.KILLS,
+                    LowerBound.when(isUndecided || (measuresAlways ? !spared.isEmpty() : !skipped.isEmpty()), kills));
         }
     }
 

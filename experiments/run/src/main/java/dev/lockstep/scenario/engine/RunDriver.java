@@ -63,6 +63,8 @@ final class RunDriver {
     /** During a repetition, the exception of the first attempt. */
     private @Nullable Throwable failure;
 
+    private boolean measuresMemoryAlways;
+
     /** Builds the run. The supplier is called again to repeat it. */
     RunDriver(Supplier<WiredSimulation> factory) {
         this.factory = factory;
@@ -86,6 +88,12 @@ final class RunDriver {
             throw new IllegalStateException("windows must be requested before the run begins");
         }
         windows.add(listener, wired().components());
+    }
+
+    /** Skips no inspection of the memory limits, also if the run is repeated. */
+    void measureMemoryAlways() {
+        measuresMemoryAlways = true;
+        wired().memoryLimits().measureAlways();
     }
 
     /** Pauses wherever a recorder needs a sample. The run must stay in order. */
@@ -296,6 +304,9 @@ final class RunDriver {
         wired = null; // two large runs may not fit in the heap
         wired = factory.get();
         windows.attach(wired.components());
+        if (measuresMemoryAlways) {
+            wired.memoryLimits().measureAlways();
+        }
         Throwable cause = Objects.requireNonNull(aborted.getCause());
         if (cause instanceof RunAhead.NeedsOrder) {
             whyInOrder = cause.getMessage();
