@@ -45,6 +45,7 @@ public final class StoredComparison {
     private int same;
     private int failed;
     private int undecided;
+    private boolean isComplete = true;
     private final List<StoredRun> failedRuns = new ArrayList<>();
 
     /**
@@ -126,6 +127,12 @@ public final class StoredComparison {
     /** Returns the number of runs in both sweeps that have an undecided check and no failed check. */
     public int undecided() {
         return undecided;
+    }
+
+    /** Returns whether both sweeps have all their runs. */
+    @Internal
+    public boolean isComplete() {
+        return isComplete;
     }
 
     /** Returns whether no check failed in either sweep. */
@@ -251,7 +258,9 @@ public final class StoredComparison {
             notes.add("excluded: " + NumberFormats.counted(runs - pairs, "run") + " of " + side.folder()
                     + " with no counterpart that has the same parameters and seed");
         }
-        if (!side.sweep().complete()) {
+        // a sampled design may repeat a cell, whose runs are paired only once
+        if (!side.sweep().isFinished(side.stored().size())) {
+            isComplete = false;
             notes.add(side.folder() + " is not complete: it has "
                     + NumberFormats.countedOf(runs, side.sweep().runs(), "run"));
         }

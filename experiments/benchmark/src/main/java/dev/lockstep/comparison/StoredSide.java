@@ -25,15 +25,16 @@ import org.jspecify.annotations.Nullable;
  * @param folder the sweep's directory
  * @param sweep the sweep's definition
  * @param sharedRate the default rate that its cells share, or null
+ * @param stored its runs
  */
-record StoredSide(Path folder, StoredSweep sweep, @Nullable DefaultRate sharedRate) {
+record StoredSide(Path folder, StoredSweep sweep, @Nullable DefaultRate sharedRate, List<StoredRun> stored) {
 
     /** The key by which runs are paired. */
     record Key(Map<String, String> parameters, long seed) {}
 
     static StoredSide read(Path folder) {
         StoredSweep sweep = StoredSweep.read(folder);
-        return new StoredSide(folder, sweep, sweep.sharedRate(folder).orElse(null));
+        return new StoredSide(folder, sweep, sweep.sharedRate(folder).orElse(null), sweep.readRuns(folder));
     }
 
     /** Returns the axis of a parameter, or null if the sweep did not set it. */
@@ -61,7 +62,7 @@ record StoredSide(Path folder, StoredSweep sweep, @Nullable DefaultRate sharedRa
         Map<Key, StoredRun> runs = new LinkedHashMap<>();
         Map<String, Map<String, String>> labels = new LinkedHashMap<>();
         sweep.axes().forEach(axis -> labels.put(axis.path(), labels(axis)));
-        for (StoredRun run : sweep.readRuns(folder)) {
+        for (StoredRun run : stored) {
             Map<String, String> parameters = new LinkedHashMap<>();
             run.parameters().forEach((path, value) -> {
                 if (pairing.stream().anyMatch(axis -> axis.path().equals(path))) {

@@ -2,6 +2,8 @@ package dev.lockstep.sweep;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.scenario.ReplicaSettings;
+import dev.lockstep.store.LockstepVersion;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -12,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class KnownHashes {
 
     private final @Nullable String trustedVersion;
+    private final boolean mayBeEdited;
     private final Set<List<Object>> verified = ConcurrentHashMap.newKeySet();
     private final Map<Integer, String> trustedByCell = new ConcurrentHashMap<>();
 
@@ -22,7 +25,26 @@ final class KnownHashes {
      *     reproduce; null if there is none
      */
     KnownHashes(@Nullable String trustedVersion) {
+        this(trustedVersion, false);
+    }
+
+    private KnownHashes(@Nullable String trustedVersion, boolean mayBeEdited) {
         this.trustedVersion = trustedVersion;
+        this.mayBeEdited = mayBeEdited;
+    }
+
+    /** Returns an empty set for a resumed sweep. Unlike a merge, it has its cells from the user's present input. */
+    static KnownHashes ofResumedSweep() {
+        return new KnownHashes(null, true);
+    }
+
+    /** Returns whether a row's other hash is due to an edit, because neither another release nor a moved class path explains it. */
+    boolean isEdited(Cell cell, JsonNode row) {
+        String version = row.path("lockstepVersion").asText();
+        return mayBeEdited
+                && version.equals(LockstepVersion.current())
+                && LockstepVersion.namesCommit(version)
+                && ReplicaSettings.classPath(cell.scenario()).isEmpty();
     }
 
     void add(Cell cell, String hash) {

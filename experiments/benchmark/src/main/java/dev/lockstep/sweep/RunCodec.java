@@ -63,12 +63,16 @@ final class RunCodec {
             provenance.put("notes", notes);
         }
         ObjectNode object = (ObjectNode) json.toTree(provenance);
-        ObjectNode result = (ObjectNode) json.toTree(run.result());
+        return object.set(RESULT, shortForm(run.result()));
+    }
+
+    private static ObjectNode shortForm(RunResult whole) {
+        ObjectNode result = (ObjectNode) LockstepMapper.json().toTree(whole);
         // These are nondeterministic, so they go to timing.csv.
         result.remove(List.of(WALL_SECONDS, CPU_SECONDS));
         // Each is about as large as all other fields together, and is only charted for single runs.
         result.remove(List.of(LATENCY_OVER_TIME, CLUSTER_OVER_TIME));
-        return object.set(RESULT, result);
+        return result;
     }
 
     /** Returns the full form of a run. */
@@ -164,7 +168,8 @@ final class RunCodec {
     /**
      * Returns whether a stored row belongs to the scenario of its cell. The hash covers the description and every
      * field, so it can change even if the behavior does not. Unless the stored description explains a mismatch, one run
-     * of the cell is repeated and must reproduce the stored fingerprint and verdict.
+     * of the cell is repeated and must reproduce the stored fingerprint and verdict. After an edit,
+     * every run must reproduce its whole result.
      */
     private boolean isSameScenario(int index, RunResult stored, JsonNode row) {
         Cell cell = plan.cellOf(index);
@@ -176,17 +181,23 @@ final class RunCodec {
                 cell.index(),
                 cell.parameters(),
                 cell.scenario().toBuilder().description(storedDescription).build());
-        if (hash.equals(asStored.scenarioHash()) || reproduces(index, stored)) {
-            known.add(cell, hash);
-            return true;
+        if (!hash.equals(asStored.scenarioHash())) {
+            RunResult again = repeat(index, stored);
+            if (known.isEdited(cell, row)) {
+                // an edit, such as a shorter deadline, may show with only some seeds
+                LockstepMapper json = LockstepMapper.json();
+                return json.readTree(json.write(shortForm(again))).equals(json.readTree(json.write(shortForm(stored))));
+            } else if (!again.fingerprint().equals(stored.fingerprint()) || again.held() != stored.held()) {
+                return false;
+            }
         }
-        return false;
+        known.add(cell, hash);
+        return true;
     }
 
-    private boolean reproduces(int index, RunResult stored) {
-        RunResult again = RunExecutor.of(plan)
+    private RunResult repeat(int index, RunResult stored) {
+        return RunExecutor.of(plan)
                 .carryOut(index, plan.cellOf(index), stored.seed(), 0, ProgressListener.NONE)
                 .result();
-        return again.fingerprint().equals(stored.fingerprint()) && again.held() == stored.held();
     }
 }

@@ -38,7 +38,7 @@ final class StoredRowReader implements KeptRuns {
      * @throws InvalidInputException if the directory cannot be read
      */
     StoredRowReader(Path directory, SweepPlan plan, int count) {
-        this(directory, plan, count, new KnownHashes(null));
+        this(directory, plan, count, KnownHashes.ofResumedSweep());
     }
 
     /** Opens one of several shards that share a cache of verified hashes. */

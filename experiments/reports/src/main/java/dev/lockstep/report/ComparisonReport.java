@@ -131,6 +131,8 @@ public final class ComparisonReport {
         outcome.details().add(new Facts(notes.facts()));
         if (!stored.held()) {
             outcome.summary().verdict(Verdicts.failed("in the stored runs"));
+        } else if (!stored.isComplete()) {
+            outcome.undecided("no check failed, but UNDECIDED: a stored sweep is not complete");
         } else if (stored.undecided() > 0) {
             outcome.undecided("no check failed, but UNDECIDED: some checks in the stored runs");
         }

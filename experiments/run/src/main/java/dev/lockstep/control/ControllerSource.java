@@ -15,7 +15,9 @@ import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -99,6 +101,21 @@ public final class ControllerSource extends JsonSerializable.Base {
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("cannot create " + name, e);
         }
+    }
+
+    /** Returns the sources of the custom controllers in a scenario's list. */
+    @Internal
+    public static Stream<ControllerSource> allIn(@Nullable List<ControllerConfig> controllers) {
+        return Stream.ofNullable(controllers)
+                .flatMap(List::stream)
+                .flatMap(config ->
+                        config instanceof ControllerConfig.Custom custom ? Stream.of(custom.type()) : Stream.empty());
+    }
+
+    /** Returns the class that the scenario names, or empty if the controller was passed to the Java API. */
+    @Internal
+    public Optional<Class<? extends Controller>> namedClass() {
+        return isInProcess() ? Optional.empty() : Optional.of(load());
     }
 
     private Class<? extends Controller> load() {

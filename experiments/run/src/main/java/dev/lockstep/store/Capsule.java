@@ -165,7 +165,7 @@ public record Capsule(
                 run.fingerprint(),
                 run.checkpoints(),
                 Anchoring.of(run),
-                ClassHashes.of(List.of(run.scenario())),
+                ClassHashes.of(List.of(run.recordedScenario())),
                 null,
                 null);
     }
@@ -231,7 +231,8 @@ public record Capsule(
     }
 
     /** Returns whether the file has a capsule's {@code format} field, at any position: editors may reorder fields. */
-    static boolean isCapsule(Path file) {
+    @Internal
+    public static boolean isCapsule(Path file) {
         return Files.isRegularFile(file)
                 && FORMAT_FIELD.matcher(AtomicFiles.read(file)).find();
     }
@@ -325,10 +326,12 @@ public record Capsule(
     @Internal
     public Optional<String> classDifference() {
         Map<String, String> now = classes == null ? null : ClassHashes.of(List.of(resolvedScenario()));
-        return classes == null || now == null || classes.equals(now)
+        List<String> changes =
+                classes == null || now == null ? List.of() : ClassHashes.changes(classes, now, resolvedScenario());
+        return changes.isEmpty()
                 ? Optional.empty()
                 : Optional.of("the classes differ from those that the capsule was written with: "
-                        + String.join(", ", ClassHashes.changes(classes, now, resolvedScenario())));
+                        + String.join(", ", changes));
     }
 
     /**

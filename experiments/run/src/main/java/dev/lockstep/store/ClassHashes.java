@@ -1,7 +1,9 @@
 package dev.lockstep.store;
 
 import com.google.common.base.Splitter;
+import com.google.common.collect.Streams;
 import com.google.common.hash.Hashing;
+import dev.lockstep.control.ControllerSource;
 import dev.lockstep.data.ClassFile;
 import dev.lockstep.data.ClassFiles;
 import dev.lockstep.data.InvalidInputException;
@@ -35,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Identifies the code under test by the names and checksums of its class files, so that locations and timestamps do not
  * matter. A whole server has a hash for each jar or directory, and a plug-in for each package that it refers to, directly
- * or not. A user's invariant or link model has one hash, which also covers the classes that it refers to.
+ * or not. A user's invariant, link model or controller has one hash, which also covers the classes that it refers to.
  * Lockstep's own classes are identified by its version.
  */
 @Internal
@@ -85,7 +87,11 @@ public final class ClassHashes {
     }
 
     private static List<Class<?>> namedClasses(Scenario scenario) {
-        return Stream.<Class<?>>concat(
+        Stream<Class<?>> controllers = ControllerSource.allIn(scenario.controllers())
+                .<Class<?>>flatMap(controller -> controller.namedClass().stream())
+                .filter(type -> isUnderTest(type.getName().replace('.', '/')));
+        return Streams.<Class<?>>concat(
+                        controllers,
                         InvariantClasses.of(scenario).types().stream(),
                         Stream.ofNullable(scenario.network().model()).map(CustomLinkModel::load))
                 .toList();
@@ -98,6 +104,8 @@ public final class ClassHashes {
                 .distinct()
                 .sorted()
                 .filter(name -> !Objects.equals(stored.get(name), now.get(name)))
+                // the scenario has always named it, but an earlier release did not hash it
+                .filter(name -> stored.containsKey(name) || !named.contains(name))
                 .map(name -> name
                         + (!now.containsKey(name)
                                 ? " removed"

@@ -86,10 +86,15 @@ public final class MergeCommand extends Subcommand {
             if (!unknown.isEmpty() && plan.choice().experiment() == null) {
                 throw new InvalidInputException(unknown.get(0));
             }
-            List<String> texts = thresholds.texts().isEmpty() ? ShardThresholds.read(folders) : thresholds.texts();
+            List<String> ofShards = ShardThresholds.read(folders);
+            List<String> texts = thresholds.texts().isEmpty() ? ofShards : thresholds.texts();
             Thresholds bounds = Thresholds.parse(texts, plan.metrics());
+            ofShards.stream()
+                    .filter(text -> !texts.contains(text))
+                    .forEach(text -> session.messages()
+                            .println("note: --threshold replaces " + text + " of the shards, which is not evaluated"));
             session.claimOutput(out);
-            SweepExecution execution = shards.execution(out, session::status);
+            SweepExecution execution = shards.gating(bounds.metrics()).execution(out, session::status);
             SweepTask task = new SweepTask(execution, new GridOutput(execution, measures))
                     .evaluating(bounds)
                     .savingTo(out, false);
