@@ -57,6 +57,7 @@ import org.jspecify.annotations.Nullable;
  * @param mergedRuns the number of runs from each shard that was merged into this exploration; null if there was no
  *     merge
  * @param subject identifies the exploration; null in format 1
+ * @param code identifies the user's code; null for built-in protocols and in older files
  */
 public record HuntFile(
         String format,
@@ -74,7 +75,8 @@ public record HuntFile(
         @Nullable String shard,
         @Nullable Boolean complete,
         @Nullable List<Integer> mergedRuns,
-        @Nullable Subject subject) {
+        @Nullable Subject subject,
+        @Nullable ExploredCode code) {
 
     private static final FileFormat FORMAT = new FileFormat("lockstep-hunt", 3);
 
@@ -108,6 +110,7 @@ public record HuntFile(
                 cpuSeconds,
                 states,
                 findings,
+                null,
                 null,
                 null,
                 null,
@@ -315,7 +318,7 @@ public record HuntFile(
 
     /** Returns the file for an exploration in progress. */
     public static HuntFile of(HuntPlan plan, Trail trail, List<Found> findings) {
-        return of(plan, trail, findings, false);
+        return of(plan, trail, findings, false, null);
     }
 
     /**
@@ -323,7 +326,8 @@ public record HuntFile(
      *
      * @param isComplete whether it has exhausted its seeds or its budget; stored only for a shard
      */
-    public static HuntFile of(HuntPlan plan, Trail trail, List<Found> findings, boolean isComplete) {
+    public static HuntFile of(
+            HuntPlan plan, Trail trail, List<Found> findings, boolean isComplete, @Nullable ExploredCode code) {
         Hunt hunt = trail.hunt();
         Shard shard = plan.shard();
         boolean isMerged = !trail.mergedRuns().isEmpty();
@@ -343,7 +347,8 @@ public record HuntFile(
                 shard == null ? null : shard.text(),
                 shard == null ? null : isComplete,
                 isMerged ? trail.mergedRuns() : null,
-                Subject.of(plan));
+                Subject.of(plan),
+                code);
     }
 
     /** Reads a file without checking which exploration it belongs to. */

@@ -54,7 +54,7 @@ public final class ExplorationMerge {
                 .filter(version -> !version.equals(LockstepVersion.current()))
                 .forEach(version -> messages.println("note: includes runs of lockstep " + version));
         shards.copyCorpora(out);
-        ExplorationStore store = new ExplorationStore(plan, out);
+        ExplorationStore store = new ExplorationStore(plan, out, shards::code);
         for (Finding finding : shards.trail().hunt().findings()) {
             store.restore(finding.runs(), shards.stored(finding));
         }

@@ -1,6 +1,7 @@
 package dev.lockstep.cli.failure;
 
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.explore.ExploredCode;
 import dev.lockstep.explore.Finding;
 import dev.lockstep.explore.HuntFile;
 import dev.lockstep.explore.HuntFile.Found;
@@ -9,7 +10,10 @@ import dev.lockstep.explore.StrategyName;
 import dev.lockstep.explore.Trail;
 import dev.lockstep.explore.store.CorpusStore;
 import dev.lockstep.explore.store.CoverageFile;
+import dev.lockstep.scenario.ProgressListener;
+import dev.lockstep.shrink.LastingReplay;
 import dev.lockstep.store.Capsule;
+import dev.lockstep.store.LockstepVersion;
 import dev.lockstep.sweep.SweepFolder;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +21,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +44,8 @@ final class ExplorationStore {
     /** The original seeds of the failures whose shrunk run has another, with the same keys. */
     private final Map<Long, Long> seeds = new HashMap<>();
 
+    private final @Nullable ExploredCode code;
+    private @Nullable String note;
     private final Trail before;
     private long savedNanos = System.nanoTime();
 
@@ -45,8 +53,9 @@ final class ExplorationStore {
      * Loads any saved progress of the same exploration.
      *
      * @param folder the output directory; if null, capsules go to the working directory and progress is not saved
+     * @param explored identifies the user's code; called only if progress is saved
      */
-    ExplorationStore(HuntPlan plan, @Nullable Path folder) {
+    ExplorationStore(HuntPlan plan, @Nullable Path folder, Supplier<@Nullable ExploredCode> explored) {
         this.plan = plan;
         this.folder = folder == null ? Path.of("") : folder;
         boolean isResumable = folder != null && plan.strategy() != StrategyName.EXHAUSTIVE;
@@ -54,7 +63,41 @@ final class ExplorationStore {
         if (plan.shard() != null) {
             requireNoOther(this.folder, file);
         }
-        this.before = file == null || !Files.exists(file) ? Trail.NONE : read(HuntFile.read(file, plan));
+        HuntFile saved = file == null || !Files.exists(file) ? null : HuntFile.read(file, plan);
+        this.code = file == null ? null : explored.get();
+        this.before = saved != null && applies(saved) ? read(saved) : Trail.NONE;
+    }
+
+    /**
+     * Returns whether the saved runs give the verdict of the present code. Those of other code do so only while one of their failures
+     * remains: their passes would hide a new bug, and their other failures have been fixed.
+     */
+    private boolean applies(HuntFile saved) {
+        if (saved.runs() == 0 || Objects.equals(saved.code(), code)) {
+            if (saved.runs() > 0 && !saved.lockstepVersion().equals(LockstepVersion.current())) {
+                note = "includes runs of lockstep " + saved.lockstepVersion();
+            }
+            return true;
+        }
+        boolean stillFails = saved.trail(folder).hunt().findings().stream().anyMatch(ExplorationStore::recurs);
+        note = "the code under test " + (saved.code() == null ? "may have" : "has") + " changed since the saved runs"
+                + (stillFails ? ", but one of their failures remains" : ", so the exploration starts again");
+        return stillFails;
+    }
+
+    private static boolean recurs(Finding finding) {
+        try {
+            return LastingReplay.of(finding.capsule(), ProgressListener.NONE)
+                    .outcome()
+                    .isFailure();
+        } catch (InvalidInputException cannotRun) {
+            return false; // as on another JDK, where only a new search can find it
+        }
+    }
+
+    /** Returns how the system differs from that of the saved runs, if it does. */
+    Optional<String> note() {
+        return Optional.ofNullable(note);
     }
 
     /** Rejects a directory with a sweep or another exploration: {@code merge} handles one per directory. */
@@ -163,7 +206,7 @@ final class ExplorationStore {
                             steps(finding),
                             seeds.get(finding.runs())))
                     .toList();
-            HuntFile.of(plan, trail, findings, isComplete).write(file);
+            HuntFile.of(plan, trail, findings, isComplete, code).write(file);
             CoverageFile.write(trail.hunt().coverage(), file);
             savedNanos = System.nanoTime();
         }

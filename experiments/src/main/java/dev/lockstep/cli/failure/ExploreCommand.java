@@ -13,6 +13,7 @@ import dev.lockstep.cli.Workers;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.Suggestions;
+import dev.lockstep.explore.ExploredCode;
 import dev.lockstep.explore.HuntFile;
 import dev.lockstep.explore.HuntPlan;
 import dev.lockstep.explore.Pins;
@@ -148,12 +149,13 @@ public final class ExploreCommand extends Subcommand {
 
     private int explore(HuntPlan plan) {
         session.claimOutput(out);
-        ExplorationStore store = new ExplorationStore(plan, out);
+        ExplorationStore store = new ExplorationStore(plan, out, () -> ExploredCode.of(plan));
         PrintStream messages = session.messages();
         messages.println("explore   scenario " + plan.scenario().name() + "   strategy "
                 + plan.strategy().name().toLowerCase(Locale.ROOT)
                 + (plan.shard() == null ? "" : "   shard " + plan.shard().text()));
         session.notes(List.of(plan.scenario()));
+        store.note().ifPresent(note -> messages.println("note: " + note));
         plan.whyNoRounds().ifPresent(reason -> messages.println("note: no run has rounds, because " + reason));
         try (RunPlace place = distribution.open();
                 ConsoleProgress progress = plan.budget() == null

@@ -80,8 +80,9 @@ public final class CorpusStore {
             try {
                 RunFile stored = FORMAT.read(file, RunFile.class);
                 Scenario scenario = ScenarioTree.ofStored(stored.scenario).bind();
-                // a failure that was known then must not be hidden now, nor the reverse
-                Checks checks = scenario.checks().withKnownOf(plan.scenario().checks());
+                // the user's own checks and known failures are those of today
+                Checks checks = scenario.checks()
+                        .withApplicationChecksOf(plan.scenario().checks());
                 PlannedRun run = new PlannedRun(
                         scenario.toBuilder()
                                 .checks(checks)

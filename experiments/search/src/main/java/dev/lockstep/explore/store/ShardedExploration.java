@@ -2,6 +2,7 @@ package dev.lockstep.explore.store;
 
 import dev.lockstep.coverage.CoverageSummary;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.explore.ExploredCode;
 import dev.lockstep.explore.Finding;
 import dev.lockstep.explore.Hunt;
 import dev.lockstep.explore.HuntFile;
@@ -31,6 +32,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** An exploration merged from all of its shards. Its runs are numbered in seed order. */
 public final class ShardedExploration {
@@ -72,7 +75,7 @@ public final class ShardedExploration {
          * Describes how another shard differs, or returns an empty string if it belongs to the same exploration of the
          * same code.
          */
-        String differenceOf(Part other, Optional<String> codeHash) {
+        String differenceOf(Part other, Optional<String> codeHash, @Nullable ExploredCode code) {
             Optional<String> change =
                     subject.changes(file.lockstepVersion(), other.subject, other.file.lockstepVersion());
             if (change.isPresent()) {
@@ -80,6 +83,10 @@ public final class ShardedExploration {
             }
             if (!file.seeds().equals(other.file.seeds())) {
                 return "--seeds changed from " + file.seeds() + " to " + other.file.seeds();
+            }
+            ExploredCode own = other.file.code();
+            if (code != null && own != null && !own.classes().equals(code.classes())) {
+                return "the classes under test changed";
             }
             boolean isSameCode = other.codeHash().isEmpty() || other.codeHash().equals(codeHash);
             return isSameCode ? "" : "the code of the protocol or --cover changed";
@@ -114,13 +121,17 @@ public final class ShardedExploration {
         Part first = parts.get(0);
         Optional<String> codeHash =
                 parts.stream().flatMap(part -> part.codeHash().stream()).findFirst();
+        ExploredCode code = parts.stream()
+                .flatMap(part -> Stream.ofNullable(part.file.code()))
+                .findFirst()
+                .orElse(null);
         ShardSet set = new ShardSet("exploration", first.directory, first.shard.count());
         for (Part part : parts) {
             boolean isComplete = Boolean.TRUE.equals(part.file.complete());
             set.add(
                     part.directory,
                     part.shard,
-                    first.differenceOf(part, codeHash),
+                    first.differenceOf(part, codeHash, code),
                     isComplete ? null : "finish it by repeating its explore command");
         }
         set.requireAll();
@@ -134,6 +145,12 @@ public final class ShardedExploration {
      */
     public HuntPlan plan() {
         return plan;
+    }
+
+    /** Returns the user's code in all shards, or null if there is none, or they do not all record the same. */
+    public @Nullable ExploredCode code() {
+        ExploredCode first = parts.get(0).file.code();
+        return parts.stream().allMatch(part -> Objects.equals(part.file.code(), first)) ? first : null;
     }
 
     /** Returns the progress of the whole exploration. */
