@@ -7,6 +7,8 @@ import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.ConsoleProgress;
+import dev.lockstep.scenario.ProgressListener;
+import dev.lockstep.shrink.LastingReplay;
 import dev.lockstep.shrink.NotReproducedException;
 import dev.lockstep.shrink.ScenarioText;
 import dev.lockstep.shrink.ShrinkLimits;
@@ -62,7 +64,7 @@ public final class ShrinkSession {
         session.onInterrupt(shrinker::stop);
         try {
             long startNanos = System.nanoTime();
-            Shrunk shrunk = shrunk(shrinker, capsule);
+            Shrunk shrunk = shrunkInAnyRun(shrinker, capsule);
             double seconds = (System.nanoTime() - startNanos) / NANOS_PER_SECOND;
             if (!json) {
                 printSummary(shrunk, capsule.seed(), seconds);
@@ -89,6 +91,25 @@ public final class ShrinkSession {
             throw new InvalidInputException(
                     "--budget " + DurationText.format(limits.longest()) + " ended before the failure was reproduced",
                     e);
+        }
+    }
+
+    /** An edit can shift the timing of the capsule's own run without fixing the bug, which a replay then finds in another run. */
+    private Shrunk shrunkInAnyRun(Shrinker shrinker, Capsule capsule) {
+        try {
+            return shrunk(shrinker, capsule);
+        } catch (NotReproducedException e) {
+            if (e.isAnotherFailure()) {
+                throw e;
+            }
+            LastingReplay replay = LastingReplay.of(capsule, ProgressListener.cancellingWhen(session::isInterrupted));
+            if (replay.whyUndecided() != null) {
+                session.messages().println("UNDECIDED: no check failed, but " + replay.whyUndecided());
+            }
+            Capsule other = replay.otherRun().orElseThrow(() -> e);
+            session.messages()
+                    .println("note: the failure recurs with " + replay.outcome().words());
+            return shrunk(shrinker, other);
         }
     }
 

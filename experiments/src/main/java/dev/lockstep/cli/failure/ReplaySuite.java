@@ -104,6 +104,11 @@ final class ReplaySuite {
             lines.add(line);
             session.status(line.text());
         }
+        entries(folder).stream()
+                .filter(below -> Files.isDirectory(below) && Files.isReadable(below))
+                .filter(below -> entries(below).stream().anyMatch(ReplaySuite::hasNameOfCapsule))
+                .forEach(below -> session.messages()
+                        .println("note: the capsules in the subdirectory " + below + " were not replayed"));
         long failing = lines.stream().filter(Line::fails).count();
         long unreadable = lines.stream().filter(line -> line.problem() != null).count();
         long undecided = lines.stream().filter(line -> line.undecided() != null).count();
@@ -124,15 +129,24 @@ final class ReplaySuite {
         if (!Files.isDirectory(folder)) {
             throw new InvalidInputException("--all " + folder + " must be a directory");
         }
+        List<Path> capsules = entries(folder).stream()
+                .filter(file ->
+                        hasNameOfCapsule(file) || (file.toString().endsWith(".json") && Capsule.isCapsule(file)))
+                .toList();
+        if (capsules.isEmpty()) {
+            throw new InvalidInputException("--all " + folder + " must contain a file capsule-*.json");
+        }
+        return capsules;
+    }
+
+    /** Such a file is replayed whatever it contains, so that a corrupted capsule is reported. */
+    private static boolean hasNameOfCapsule(Path file) {
+        return file.getFileName().toString().matches("capsule-.*\\.json");
+    }
+
+    private static List<Path> entries(Path folder) {
         try (Stream<Path> files = Files.list(folder)) {
-            List<Path> capsules = files.filter(
-                            file -> file.getFileName().toString().matches("capsule-.*\\.json"))
-                    .sorted()
-                    .toList();
-            if (capsules.isEmpty()) {
-                throw new InvalidInputException("--all " + folder + " must contain a file capsule-*.json");
-            }
-            return capsules;
+            return files.sorted().toList();
         } catch (IOException e) {
             throw new InvalidInputException("--all " + folder + " cannot be read: " + e.getMessage(), e);
         }
