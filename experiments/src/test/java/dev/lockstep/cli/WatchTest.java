@@ -26,12 +26,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.example.primarybackup.PrimaryBackupProtocol;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -179,17 +181,7 @@ class WatchTest {
         for (String name : List.of(server, "org/example/toyserver/ToyClient.class")) {
             write(Map.of(name, Resources.toByteArray(Resources.getResource(name))), classes);
         }
-        Files.writeString(scenario, """
-            protocol: server
-            nodes: 1
-            options:
-              jars: [classes]
-              mainClass: org.example.toyserver.ToyServer
-              arguments: [toy.cfg, "0"]
-              files: {toy.cfg: server=node-0}
-              client: {className: org.example.toyserver.ToyClient, settings: {port: "7000"}}
-              log: {forbidden: [failing]}
-            """ + SMALL);
+        writeServerScenario("classes");
         Path file = classes.resolve(server);
         save(() ->
                 Files.writeString(file, Files.readString(file, ISO_8859_1).replace("leading", "failing"), ISO_8859_1));
@@ -197,6 +189,49 @@ class WatchTest {
         watch(scenario.toString(), "--out", directory.resolve("out").toString());
 
         assertThat(err.toString(UTF_8)).containsSubsequence("run 1 finished", "run 2 FAILED");
+    }
+
+    /** Reproducible builds give every jar the same time. */
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void aRebuiltJarOfTheSameSizeAndTimeStartsARunWithItsNewClasses() throws IOException {
+        Path jar = directory.resolve("server.jar");
+        writeServerJar(jar, "leading");
+        writeServerScenario("server.jar");
+        save(() -> writeServerJar(jar, "failing"));
+
+        watch(scenario.toString(), "--out", directory.resolve("out").toString());
+
+        assertThat(err.toString(UTF_8)).containsSubsequence("run 1 finished", "run 2 FAILED");
+    }
+
+    private static void writeServerJar(Path jar, String logged) throws IOException {
+        Files.deleteIfExists(jar);
+        try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(jar))) {
+            zip.setLevel(Deflater.NO_COMPRESSION);
+            for (String type : List.of("ToyServer", "ToyClient")) {
+                String name = "org/example/toyserver/" + type + ".class";
+                zip.putNextEntry(new ZipEntry(name));
+                zip.write(Resources.toString(Resources.getResource(name), ISO_8859_1)
+                        .replace("leading", logged)
+                        .getBytes(ISO_8859_1));
+            }
+        }
+        Files.setLastModifiedTime(jar, FileTime.fromMillis(0));
+    }
+
+    private void writeServerScenario(String classPath) throws IOException {
+        Files.writeString(scenario, """
+            protocol: server
+            nodes: 1
+            options:
+              jars: [%s]
+              mainClass: org.example.toyserver.ToyServer
+              arguments: [toy.cfg, "0"]
+              files: {toy.cfg: server=node-0}
+              client: {className: org.example.toyserver.ToyClient, settings: {port: "7000"}}
+              log: {forbidden: [failing]}
+            """.formatted(classPath) + SMALL);
     }
 
     @Test

@@ -30,10 +30,17 @@ record GuestClassPath(ClassLoader hostLoader, List<Class<?>> userClasses, List<J
                 Path absolute = path.toAbsolutePath().normalize();
                 return file.isDirectory()
                         ? new Jar(absolute, 0, FileTime.fromMillis(0))
-                        : new Jar(absolute, file.size(), file.lastModifiedTime());
+                        : new Jar(absolute, file.size(), changeTime(path, file));
             } catch (IOException e) {
                 throw new IllegalArgumentException("classPath=" + path + " must be an existing jar or directory", e);
             }
+        }
+
+        /** A reproducible build sets the modification time back, which is impossible with the change time. */
+        private static FileTime changeTime(Path path, BasicFileAttributes file) throws IOException {
+            return path.getFileSystem().supportedFileAttributeViews().contains("unix")
+                    ? (FileTime) Files.getAttribute(path, "unix:ctime")
+                    : file.lastModifiedTime();
         }
     }
 
