@@ -15,8 +15,10 @@ import dev.lockstep.shrink.LastingReplay;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.store.LockstepVersion;
 import dev.lockstep.sweep.SweepFolder;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +32,8 @@ import org.jspecify.annotations.Nullable;
 final class ExplorationStore {
 
     private static final long SAVE_INTERVAL_NANOS = 2_000_000_000L;
+
+    private static final String ARCHIVE_PREFIX = "earlier-";
 
     private final HuntPlan plan;
     private final Path folder;
@@ -81,8 +85,31 @@ final class ExplorationStore {
         }
         boolean stillFails = saved.trail(folder).hunt().findings().stream().anyMatch(ExplorationStore::recurs);
         note = "the code under test " + (saved.code() == null ? "may have" : "has") + " changed since the saved runs"
-                + (stillFails ? ", but one of their failures remains" : ", so the exploration starts again");
+                + (stillFails
+                        ? ", but one of their failures remains"
+                        : ", so the exploration starts again; their results are kept in " + archive(saved));
         return stillFails;
+    }
+
+    /** Copies the files that a new start may overwrite to a new subdirectory, and returns that. */
+    private Path archive(HuntFile saved) {
+        Path hunt = Objects.requireNonNull(file);
+        List<Path> results = new ArrayList<>(List.of(hunt, CoverageFile.nextTo(hunt)));
+        saved.findings().forEach(found -> results.add(folder.resolve(found.capsule())));
+        int number = 1;
+        while (Files.exists(folder.resolve(ARCHIVE_PREFIX + number))) {
+            number++;
+        }
+        Path archive = folder.resolve(ARCHIVE_PREFIX + number);
+        try {
+            Files.createDirectory(archive);
+            for (Path result : results.stream().filter(Files::exists).distinct().toList()) {
+                Files.copy(result, archive.resolve(result.getFileName()));
+            }
+        } catch (IOException e) {
+            throw new InvalidInputException("cannot copy the saved results to " + archive + ": " + e.getMessage(), e);
+        }
+        return archive;
     }
 
     private static boolean recurs(Finding finding) {

@@ -40,7 +40,8 @@ public record CoverageFile(String format, int formatVersion, String lockstepVers
                 trail.mergedRuns());
     }
 
-    private static Path nextTo(Path huntFile) {
+    /** Returns the coverage file of a hunt file. */
+    public static Path nextTo(Path huntFile) {
         return huntFile.resolveSibling(String.valueOf(huntFile.getFileName()).replaceFirst("^hunt-", "coverage-"));
     }
 }
