@@ -11,8 +11,10 @@ import dev.lockstep.protocol.Metric;
 import dev.lockstep.scenario.DefaultRate;
 import dev.lockstep.store.ScenarioIdentity;
 import dev.lockstep.sweep.Axis;
+import dev.lockstep.sweep.FitSweep;
 import dev.lockstep.sweep.Measured;
 import dev.lockstep.sweep.StoredRun;
+import dev.lockstep.sweep.StoredSweep;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -73,10 +75,12 @@ public final class StoredComparison {
         if (failed > 0) {
             notes.add("excluded: " + failed + " pairs in which a check failed");
         }
-        noteUndecided(first, inFirst.values());
-        noteUndecided(other, inOther.values());
-        noteFailed(first, inFirst.values());
-        noteFailed(other, inOther.values());
+        noteUndecided(firstFolder, inFirst.values());
+        noteUndecided(otherFolder, inOther.values());
+        noteFailed(firstFolder, inFirst.values());
+        noteFailed(otherFolder, inOther.values());
+        FitSweep.storedIn(firstFolder).ifPresent(this::noteFits);
+        FitSweep.storedIn(otherFolder).ifPresent(this::noteFits);
     }
 
     /**
@@ -196,16 +200,25 @@ public final class StoredComparison {
         return values;
     }
 
-    private void noteFailed(StoredSide side, Collection<StoredRun> runs) {
+    /** Only the best fit is compared, but the checks must pass with every fit. */
+    private void noteFits(Path folder) {
+        StoredSweep sweep = StoredSweep.read(folder);
+        List<StoredRun> runs = sweep.readRuns(folder);
+        noteIncomplete(folder, sweep, runs.size());
+        noteUndecided(folder, runs);
+        noteFailed(folder, runs);
+    }
+
+    private void noteFailed(Path folder, Collection<StoredRun> runs) {
         List<StoredRun> failures = runs.stream().filter(run -> !run.held()).toList();
         if (!failures.isEmpty()) {
             failedRuns.addAll(failures);
             notes.add("A CHECK FAILED in " + NumberFormats.countedOf(failures.size(), runs.size(), "run") + " of "
-                    + side.folder());
+                    + folder);
         }
     }
 
-    private void noteUndecided(StoredSide side, Collection<StoredRun> runs) {
+    private void noteUndecided(Path folder, Collection<StoredRun> runs) {
         List<StoredRun> open =
                 runs.stream().filter(run -> !run.undecided().isEmpty()).toList();
         if (!open.isEmpty()) {
@@ -214,7 +227,7 @@ public final class StoredComparison {
                     .distinct()
                     .collect(Collectors.joining(", "));
             notes.add("UNDECIDED: " + checks + " in " + NumberFormats.countedOf(open.size(), runs.size(), "run")
-                    + " of " + side.folder());
+                    + " of " + folder);
         }
         undecided += open.size();
     }
@@ -259,10 +272,13 @@ public final class StoredComparison {
                     + " with no counterpart that has the same parameters and seed");
         }
         // a sampled design may repeat a cell, whose runs are paired only once
-        if (!side.sweep().isFinished(side.stored().size())) {
+        noteIncomplete(side.folder(), side.sweep(), side.stored().size());
+    }
+
+    private void noteIncomplete(Path folder, StoredSweep sweep, int rows) {
+        if (!sweep.isFinished(rows)) {
             isComplete = false;
-            notes.add(side.folder() + " is not complete: it has "
-                    + NumberFormats.countedOf(runs, side.sweep().runs(), "run"));
+            notes.add(folder + " is not complete: it has " + NumberFormats.countedOf(rows, sweep.runs(), "run"));
         }
     }
 

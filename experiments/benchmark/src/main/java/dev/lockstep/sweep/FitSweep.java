@@ -2,6 +2,7 @@ package dev.lockstep.sweep;
 
 import dev.lockstep.node.Internal;
 import dev.lockstep.store.DirectoryLock;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +33,12 @@ public final class FitSweep {
         boolean isEnabled =
                 isWanted && best.isSimulatedLocally() && best.plan().shard().equals(Shard.WHOLE);
         this.cells = new FitCells(isEnabled ? best.plan().cells() : List.of());
+    }
+
+    /** Returns the directory of the runs that a stored sweep has under alternative fits, if it has any. */
+    public static Optional<Path> storedIn(Path directory) {
+        return Optional.of(directory.resolve(DIRECTORY))
+                .filter(fits -> Files.exists(fits.resolve(SweepFolder.SWEEP_JSON)));
     }
 
     public FitCells cells() {
