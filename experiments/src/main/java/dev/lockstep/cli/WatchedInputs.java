@@ -2,12 +2,12 @@ package dev.lockstep.cli;
 
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
-import com.google.common.collect.Streams;
 import dev.lockstep.cli.FileVersions.Version;
 import dev.lockstep.data.ClassFiles;
 import dev.lockstep.data.InvalidInputException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 
 /**
  * The files on which one run depends, each in the version that it had just before the run first used it. Only class
- * files and files that the run looked for are included, so its outputs and an editor's temporary files never are.
+ * files, a server's resources and files that the run looked for are included, so that its outputs are not.
  * Thread-safe.
  */
 final class WatchedInputs {
@@ -44,6 +44,7 @@ final class WatchedInputs {
     private final List<String> places = new ArrayList<>();
     private final List<Path> manifestEntries = new ArrayList<>();
     private final List<Path> classDirectories = new ArrayList<>();
+    private final List<Path> outputs = new ArrayList<>();
 
     WatchedInputs(FileVersions versions) {
         this.versions = versions;
@@ -54,10 +55,19 @@ final class WatchedInputs {
         if (texts.add(file) && Files.isDirectory(file)) {
             // an entry of a whole server's class path
             classDirectories.add(file);
-            ClassFiles.below(file).forEach(this::addResource);
+            serverFiles(file).forEach(this::addResource);
         }
         addResource(file);
         Watchable.requireRereadable(file.toString());
+    }
+
+    /** Notes the value of an option, because it may name a file or directory that the run writes. */
+    synchronized void addPossibleOutput(String value) {
+        try {
+            outputs.add(absolute(Path.of(value.substring(value.indexOf('=') + 1))));
+        } catch (InvalidPathException notAFile) {
+            // nothing is written there
+        }
     }
 
     /** Adds a file that is looked up in a class directory, which need not exist. */
@@ -115,15 +125,33 @@ final class WatchedInputs {
 
     /** Includes the directories themselves, because their creation can make a path valid. */
     private Set<Path> classFiles() {
-        Set<Path> files = new TreeSet<>();
-        Streams.concat(locations(), manifestEntries.stream(), classDirectories.stream())
-                .forEach(location -> {
-                    files.add(location);
-                    if (Files.isDirectory(location)) {
-                        files.addAll(ClassFiles.below(location));
-                    }
-                });
+        Set<Path> files = new TreeSet<>(classDirectories);
+        Stream.concat(locations(), manifestEntries.stream()).forEach(location -> {
+            files.add(location);
+            if (Files.isDirectory(location)) {
+                files.addAll(ClassFiles.below(location));
+            }
+        });
+        classDirectories.forEach(directory -> files.addAll(serverFiles(directory)));
         return files;
+    }
+
+    /** A watched output would start runs forever, and any file of the working directory may be one, such as a capsule or a log. */
+    private List<Path> serverFiles(Path directory) {
+        Path root = absolute(directory);
+        if (absolute(Path.of("")).startsWith(root)) {
+            return ClassFiles.below(directory);
+        }
+        List<Path> inside =
+                outputs.stream().filter(output -> output.startsWith(root)).toList();
+        return ClassFiles.withResourcesBelow(directory).stream()
+                .filter(file ->
+                        file.toString().endsWith(".class") || inside.stream().noneMatch(absolute(file)::startsWith))
+                .toList();
+    }
+
+    private static Path absolute(Path path) {
+        return path.toAbsolutePath().normalize();
     }
 
     private Stream<Path> locations() {

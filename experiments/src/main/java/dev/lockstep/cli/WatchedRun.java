@@ -56,6 +56,10 @@ final class WatchedRun {
 
     /** Called once the command line is parsed, before the classes in {@code places} are loaded. */
     void begin(ParseResult parsed, List<String> places) {
+        Watch.innermost(parsed).getParseResult().matchedOptions().stream()
+                .filter(option -> !option.longestName().equals(AddedProtocols.OPTION))
+                .flatMap(option -> option.stringValues().stream())
+                .forEach(inputs::addPossibleOutput);
         inputs.addClasses(places);
         Subcommand command = Watch.innermost(parsed).getCommand();
         synchronized (this) {

@@ -175,14 +175,53 @@ class WatchTest {
     }
 
     @Test
-    void aRecompiledServerStartsARunWithItsNewClasses() throws IOException {
+    void anEditedResourceOfAServerStartsARunButAnOutputAmongItsClassesDoesNot() throws IOException {
+        Path classes = writeServerClasses();
+        Path resource = Files.createDirectory(classes.resolve("META-INF")).resolve("server.properties");
+        Files.writeString(resource, "sync=true");
+        save(() -> Files.writeString(resource, "sync=false"));
+        edit(() -> Files.writeString(classes.resolve("out/other.json"), "{}"), 2 * Watch.QUIET_POLLS_IF_INCOMPLETE);
+
+        watch(scenario.toString(), "--out", classes.resolve("out").toString());
+
+        assertThat(err.toString(UTF_8))
+                .contains("server.properties changed; starting run 2")
+                .doesNotContain("run 3");
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void aRecompiledInvariantWithTheSameTimeIsLoadedAgain() throws IOException {
+        Path file = Files.createDirectories(writeServerClasses().resolve("org/example/canary"))
+                .resolve("UsersInvariant$Reloaded.class");
+        String violated = Resources.toString(
+                        Resources.getResource("org/example/canary/UsersInvariant$Violated.class"), ISO_8859_1)
+                .replace("Violated", "Reloaded");
+        FileTime time = FileTime.fromMillis(0);
+        Files.setLastModifiedTime(Files.writeString(file, violated.replace("observe", "ignored"), ISO_8859_1), time);
+        Files.writeString(
+                scenario,
+                Files.readString(scenario) + "checks: {custom: [{type: org.example.canary.UsersInvariant$Reloaded}]}");
+        save(() -> Files.setLastModifiedTime(Files.writeString(file, violated, ISO_8859_1), time));
+
+        watch(scenario.toString(), "--out", directory.resolve("out").toString());
+
+        assertThat(err.toString(UTF_8)).containsSubsequence("run 1 finished", "run 2 FAILED");
+    }
+
+    private Path writeServerClasses() throws IOException {
         Path classes = directory.resolve("classes");
-        String server = "org/example/toyserver/ToyServer.class";
-        for (String name : List.of(server, "org/example/toyserver/ToyClient.class")) {
+        for (String type : List.of("ToyServer", "ToyClient")) {
+            String name = "org/example/toyserver/" + type + ".class";
             write(Map.of(name, Resources.toByteArray(Resources.getResource(name))), classes);
         }
         writeServerScenario("classes");
-        Path file = classes.resolve(server);
+        return classes;
+    }
+
+    @Test
+    void aRecompiledServerStartsARunWithItsNewClasses() throws IOException {
+        Path file = writeServerClasses().resolve("org/example/toyserver/ToyServer.class");
         save(() ->
                 Files.writeString(file, Files.readString(file, ISO_8859_1).replace("leading", "failing"), ISO_8859_1));
 

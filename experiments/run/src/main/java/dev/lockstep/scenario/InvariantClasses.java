@@ -42,7 +42,7 @@ public final class InvariantClasses {
     private final List<Class<? extends Invariant>> types = new ArrayList<>();
 
     /** Identifies a loader. The time of the last change makes a recompiled class load again. */
-    private record Search(ClassLoader parent, List<Path> locations, long modifiedMillis) {}
+    private record Search(ClassLoader parent, List<Path> locations, long changeStamp) {}
 
     private InvariantClasses(Scenario scenario) {
         entries = Objects.requireNonNullElse(scenario.checks().custom(), List.of());
@@ -100,12 +100,12 @@ public final class InvariantClasses {
         }
         List.copyOf(locations)
                 .forEach(main -> ClassFiles.testClassesNextTo(main).ifPresent(locations::add));
-        long modifiedMillis = locations.stream()
+        long changeStamp = locations.stream()
                 .flatMap(root -> Files.isDirectory(root) ? ClassFiles.below(root).stream() : Stream.of(root))
-                .mapToLong(file -> file.toFile().lastModified())
+                .mapToLong(ClassFiles::changeStamp)
                 .sum();
         ClassLoader loader = LOADERS.computeIfAbsent(
-                new Search(context, List.copyOf(locations), modifiedMillis),
+                new Search(context, List.copyOf(locations), changeStamp),
                 search -> new URLClassLoader(
                         locations.stream().map(InvariantClasses::url).toArray(URL[]::new), context));
         Arrays.stream(System.getProperty("java.class.path", "").split(File.pathSeparator, -1))

@@ -1,12 +1,13 @@
 package dev.lockstep.server;
 
 import com.google.common.cache.CacheBuilder;
+import dev.lockstep.data.ClassFiles;
 import dev.lockstep.protocol.OperationKind;
-import java.io.File;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
@@ -22,19 +23,19 @@ final class ClientOperations {
             .asMap();
 
     /** The time of the last change makes a recompiled client load again. */
-    private record Search(String className, List<Path> classPath, ClassLoader parent, long modifiedMillis) {}
+    private record Search(String className, List<Path> classPath, ClassLoader parent, long changeStamp) {}
 
     private ClientOperations() {}
 
     /** Returns all operations if the class cannot be loaded; the run then reports that when it starts. */
     static Set<OperationKind> of(String className, List<Path> classPath) {
         String classFile = className.replace('.', '/') + ".class";
-        long modifiedMillis = classPath.stream()
-                .map(Path::toFile)
-                .mapToLong(root -> (root.isDirectory() ? new File(root, classFile) : root).lastModified())
+        long changeStamp = classPath.stream()
+                .map(root -> Files.isDirectory(root) ? root.resolve(classFile) : root)
+                .mapToLong(ClassFiles::changeStamp)
                 .sum();
         Search search = new Search(
-                className, List.copyOf(classPath), Thread.currentThread().getContextClassLoader(), modifiedMillis);
+                className, List.copyOf(classPath), Thread.currentThread().getContextClassLoader(), changeStamp);
         return EnumSet.copyOf(KNOWN.computeIfAbsent(search, ClientOperations::load));
     }
 

@@ -2,6 +2,7 @@ package dev.lockstep.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.data.ClassFiles;
 import dev.lockstep.protocol.OperationKind;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Opcodes;
@@ -20,14 +22,15 @@ class ClientOperationsTest {
     private Path directory;
 
     @Test
-    void aClientIsLoadedAgainOnlyIfItsFileHasAnotherTime() throws IOException {
+    void aRecompiledClientIsLoadedAgain() throws IOException {
         writeClient(1_000, Type.getInternalName(ServerClient.class));
         assertThat(ClientOperations.of("Client", List.of(directory))).doesNotContain(OperationKind.APPEND);
 
-        writeClient(1_000);
-        assertThat(ClientOperations.of("Client", List.of(directory))).doesNotContain(OperationKind.APPEND);
-
-        writeClient(2_000);
+        // a reproducible build keeps the modification time, and Windows has no other
+        long stamp = ClassFiles.changeStamp(directory.resolve("Client.class"));
+        for (int i = 0; i < 10_000 && ClassFiles.changeStamp(directory.resolve("Client.class")) == stamp; i++) {
+            writeClient(OS.WINDOWS.isCurrentOs() ? 2_000 : 1_000);
+        }
         assertThat(ClientOperations.of("Client", List.of(directory))).contains(OperationKind.APPEND);
     }
 

@@ -14,11 +14,14 @@ import java.nio.file.Path;
 import java.nio.file.ProviderNotFoundException;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
@@ -32,18 +35,28 @@ public final class ClassFiles {
 
     /** Returns the class files in a directory and in its subdirectories that can be packages. */
     public static List<Path> below(Path root) {
+        return below(root, ClassFiles::isIdentifier, name -> name.endsWith(".class"));
+    }
+
+    /** Returns the classes and resources in a directory and its subdirectories, without hidden files and an editor's backups. */
+    public static List<Path> withResourcesBelow(Path root) {
+        Predicate<String> isVisible = name -> !name.startsWith(".") && !name.endsWith("~");
+        return below(root, isVisible, isVisible);
+    }
+
+    private static List<Path> below(Path root, Predicate<String> isEntered, Predicate<String> isListed) {
         List<Path> files = new ArrayList<>();
         SimpleFileVisitor<Path> collector = new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
-                return directory.equals(root) || isIdentifier(String.valueOf(directory.getFileName()))
+                return directory.equals(root) || isEntered.test(String.valueOf(directory.getFileName()))
                         ? FileVisitResult.CONTINUE
                         : FileVisitResult.SKIP_SUBTREE;
             }
 
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                if (file.toString().endsWith(".class")) {
+                if (isListed.test(String.valueOf(file.getFileName()))) {
                     files.add(file);
                 }
                 return FileVisitResult.CONTINUE;
@@ -60,6 +73,21 @@ public final class ClassFiles {
             // a directory is being replaced, which the next listing shows as a change
         }
         return files;
+    }
+
+    /**
+     * Returns a number that changes whenever a file is written, or 0 if it is missing. A reproducible build sets the modification
+     * time back, so this is the change time where the file system has one.
+     */
+    public static long changeStamp(Path file) {
+        boolean hasChangeTime =
+                file.getFileSystem().supportedFileAttributeViews().contains("unix");
+        try {
+            return ((FileTime) Files.getAttribute(file, hasChangeTime ? "unix:ctime" : "lastModifiedTime"))
+                    .to(TimeUnit.MICROSECONDS);
+        } catch (IOException e) {
+            return 0;
+        }
     }
 
     /** Returns whether a class in a jar or directory refers to the given type. */
