@@ -6,13 +6,23 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.cli.ExitCode;
 import dev.lockstep.cli.Lockstep;
+import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.experiment.Experiment;
+import dev.lockstep.host.CostModel;
+import dev.lockstep.network.Topology;
+import dev.lockstep.node.RuntimeRevision;
+import dev.lockstep.property.Exploration;
+import dev.lockstep.property.Simulations;
+import dev.lockstep.scenario.Disk;
+import dev.lockstep.scenario.FittedCosts;
+import dev.lockstep.scenario.MeasuredSizes;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.syntax.FormatHeader;
 import dev.lockstep.store.Capsule;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -20,6 +30,8 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -87,6 +99,19 @@ class StudyShortcutsTest {
         edit("out/hunt-canary.json", StudyShortcutsTest::changeClasses);
 
         assertThat(run(ExitCode.FAILED, EXPLORE + " --out=~/out")).contains("failures remains", "already completed");
+    }
+
+    @Test
+    void anExplorationThatStartsAgainKeepsTheSavedResults() throws IOException {
+        changeCode(Defect.WRONG_READS);
+        run(ExitCode.FAILED, EXPLORE + " --out=~/out");
+        edit("out/hunt-canary.json", file -> file.remove("code"));
+        String saved = Files.readString(directory.resolve("out/hunt-canary.json"));
+        changeCode(Defect.NONE);
+
+        assertThat(run(ExitCode.HELD, EXPLORE + " --out=~/out")).contains("earlier-1");
+        assertThat(directory.resolve("out/earlier-1/hunt-canary.json")).hasContent(saved);
+        assertThat(directory.resolve("out/earlier-1")).isDirectoryContaining("glob:**capsule-*.json");
     }
 
     @Test
@@ -211,6 +236,60 @@ class StudyShortcutsTest {
         run(ExitCode.FAILED, SWEEP + " --set=nodes=2,4 --out=~/out");
     }
 
+    @Test
+    void storedSweepsDoNotPassIfACheckFailedWithAnotherFit() throws IOException {
+        writeFits();
+        String sweep = SWEEP + " --set=costs=~/fits.yaml";
+        run(ExitCode.HELD, sweep + " --out=~/a");
+        assertThat(run(ExitCode.HELD, "compare --stored ~/a ~/a")).doesNotContain("UNDECIDED");
+        changeCode(Defect.WRONG_READS);
+        run(ExitCode.FAILED, sweep + " --out=~/b");
+        // only the other fit shows the defect
+        for (String name : List.of("runs.csv", "runs.jsonl")) {
+            Files.copy(
+                    directory.resolve("a/" + name),
+                    directory.resolve("b/" + name),
+                    StandardCopyOption.REPLACE_EXISTING);
+        }
+
+        assertThat(run(ExitCode.FAILED, "compare --stored ~/a ~/b")).contains("A CHECK FAILED", "fits");
+        edit("a/fits/sweep.json", file -> file.put("complete", false));
+        assertThat(run(ExitCode.HELD, "compare --stored ~/a ~/a")).contains("UNDECIDED");
+    }
+
+    @Test
+    void aCellThatStopsEarlyDoesNotHideABrokenOne() {
+        String sweep = "sweep ~/s.yaml --parallel=1 --seeds=1..40 --set=nodes=2,4 --until=messages±50%";
+        assertThat(run(ExitCode.HELD, sweep + " --out=~/a")).contains("60 of");
+        changeCode(Defect.WRONG_AT_ONE_SIZE);
+
+        run(ExitCode.FAILED, sweep + " --out=~/b");
+        run(ExitCode.FAILED, sweep + " --out=~/b --resume");
+    }
+
+    @Test
+    void tuningDoesNotPassWithoutAnEvaluationOrWithABrokenSettingThatItDiscards() {
+        String tune = "tune ~/s.yaml --parallel=1 --seeds=1..3 --minimize=messages --over=nodes=2,4";
+        run(ExitCode.HELD, tune);
+        changeCode(Defect.WRONG_AT_ONE_SIZE);
+
+        assertThat(run(ExitCode.BAD_INPUT, tune + " --budget=1ns")).contains("nothing was tuned");
+        run(ExitCode.FAILED, tune);
+    }
+
+    @Test
+    void aJavaTestDoesNotPassWithoutACapsuleOrARun() throws IOException {
+        Path empty = Files.createDirectory(directory.resolve("empty"));
+        for (Path capsule :
+                List.of(empty, empty.resolve("missing.json"), Files.createFile(directory.resolve("c.json")))) {
+            assertThatThrownBy(() -> Simulations.replay(capsule)).isInstanceOf(InvalidInputException.class);
+        }
+        assertThatThrownBy(
+                        () -> Exploration.of(sparse(Defect.WRONG_READS)).runs(0).check())
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("runs=0");
+    }
+
     @ParameterizedTest
     @CsvSource({"--control=nodes=4, 1", "--constraint=nodes>2, 1", "--constraint=nodes>9, 2"})
     void aBrokenCellDoesNotPassAsAControlOrNextToExcludedCells(String option, int exitCode) {
@@ -269,6 +348,28 @@ class StudyShortcutsTest {
     private static Capsule lostWrite(long seed) {
         Run run = Runner.prepare(sparse(Defect.LOST_WRITES), seed);
         return Capsule.of(run, run.execute(ProgressListener.NONE));
+    }
+
+    private void writeFits() throws IOException {
+        Disk disk = new Disk(DurationDistribution.constant(Duration.ofMillis(1)), 1);
+        Topology mesh = Topology.mesh(Duration.ofMillis(2));
+        CostModel slower = LockstepMapper.yaml().readOver(CostModel.FREE, "receiveMessage: 1ms");
+        List<FittedCosts.Alternative> others = List.of(new FittedCosts.Alternative("slower", slower, disk, mesh));
+        FittedCosts fits = new FittedCosts(
+                "canary",
+                RuntimeRevision.LATEST,
+                CostModel.FREE,
+                disk,
+                mesh,
+                null,
+                others,
+                1.3,
+                2.5,
+                "many writers",
+                null,
+                new MeasuredSizes(0, 1_000));
+        Files.writeString(
+                directory.resolve("fits.yaml"), LockstepMapper.yaml().write(FormatHeader.COSTS.prependTo(fits, "1")));
     }
 
     private void writeScenario(Class<?> invariant) throws IOException {
