@@ -26,12 +26,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.example.primarybackup.PrimaryBackupProtocol;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -173,30 +175,102 @@ class WatchTest {
     }
 
     @Test
-    void aRecompiledServerStartsARunWithItsNewClasses() throws IOException {
+    void anEditedResourceOfAServerStartsARunButAnOutputAmongItsClassesDoesNot() throws IOException {
+        Path classes = writeServerClasses();
+        Path resource = Files.createDirectory(classes.resolve("META-INF")).resolve("server.properties");
+        Files.writeString(resource, "sync=true");
+        save(() -> Files.writeString(resource, "sync=false"));
+        edit(() -> Files.writeString(classes.resolve("out/other.json"), "{}"), 2 * Watch.QUIET_POLLS_IF_INCOMPLETE);
+
+        watch(scenario.toString(), "--out", classes.resolve("out").toString());
+
+        assertThat(err.toString(UTF_8))
+                .contains("server.properties changed; starting run 2")
+                .doesNotContain("run 3");
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void aRecompiledInvariantWithTheSameTimeIsLoadedAgain() throws IOException {
+        Path file = Files.createDirectories(writeServerClasses().resolve("org/example/canary"))
+                .resolve("UsersInvariant$Reloaded.class");
+        String violated = Resources.toString(
+                        Resources.getResource("org/example/canary/UsersInvariant$Violated.class"), ISO_8859_1)
+                .replace("Violated", "Reloaded");
+        FileTime time = FileTime.fromMillis(0);
+        Files.setLastModifiedTime(Files.writeString(file, violated.replace("observe", "ignored"), ISO_8859_1), time);
+        Files.writeString(
+                scenario,
+                Files.readString(scenario) + "checks: {custom: [{type: org.example.canary.UsersInvariant$Reloaded}]}");
+        save(() -> Files.setLastModifiedTime(Files.writeString(file, violated, ISO_8859_1), time));
+
+        watch(scenario.toString(), "--out", directory.resolve("out").toString());
+
+        assertThat(err.toString(UTF_8)).containsSubsequence("run 1 finished", "run 2 FAILED");
+    }
+
+    private Path writeServerClasses() throws IOException {
         Path classes = directory.resolve("classes");
-        String server = "org/example/toyserver/ToyServer.class";
-        for (String name : List.of(server, "org/example/toyserver/ToyClient.class")) {
+        for (String type : List.of("ToyServer", "ToyClient")) {
+            String name = "org/example/toyserver/" + type + ".class";
             write(Map.of(name, Resources.toByteArray(Resources.getResource(name))), classes);
         }
-        Files.writeString(scenario, """
-            protocol: server
-            nodes: 1
-            options:
-              jars: [classes]
-              mainClass: org.example.toyserver.ToyServer
-              arguments: [toy.cfg, "0"]
-              files: {toy.cfg: server=node-0}
-              client: {className: org.example.toyserver.ToyClient, settings: {port: "7000"}}
-              log: {forbidden: [failing]}
-            """ + SMALL);
-        Path file = classes.resolve(server);
+        writeServerScenario("classes");
+        return classes;
+    }
+
+    @Test
+    void aRecompiledServerStartsARunWithItsNewClasses() throws IOException {
+        Path file = writeServerClasses().resolve("org/example/toyserver/ToyServer.class");
         save(() ->
                 Files.writeString(file, Files.readString(file, ISO_8859_1).replace("leading", "failing"), ISO_8859_1));
 
         watch(scenario.toString(), "--out", directory.resolve("out").toString());
 
         assertThat(err.toString(UTF_8)).containsSubsequence("run 1 finished", "run 2 FAILED");
+    }
+
+    /** Reproducible builds give every jar the same time. */
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void aRebuiltJarOfTheSameSizeAndTimeStartsARunWithItsNewClasses() throws IOException {
+        Path jar = directory.resolve("server.jar");
+        writeServerJar(jar, "leading");
+        writeServerScenario("server.jar");
+        save(() -> writeServerJar(jar, "failing"));
+
+        watch(scenario.toString(), "--out", directory.resolve("out").toString());
+
+        assertThat(err.toString(UTF_8)).containsSubsequence("run 1 finished", "run 2 FAILED");
+    }
+
+    private static void writeServerJar(Path jar, String logged) throws IOException {
+        Files.deleteIfExists(jar);
+        try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(jar))) {
+            zip.setLevel(Deflater.NO_COMPRESSION);
+            for (String type : List.of("ToyServer", "ToyClient")) {
+                String name = "org/example/toyserver/" + type + ".class";
+                zip.putNextEntry(new ZipEntry(name));
+                zip.write(Resources.toString(Resources.getResource(name), ISO_8859_1)
+                        .replace("leading", logged)
+                        .getBytes(ISO_8859_1));
+            }
+        }
+        Files.setLastModifiedTime(jar, FileTime.fromMillis(0));
+    }
+
+    private void writeServerScenario(String classPath) throws IOException {
+        Files.writeString(scenario, """
+            protocol: server
+            nodes: 1
+            options:
+              jars: [%s]
+              mainClass: org.example.toyserver.ToyServer
+              arguments: [toy.cfg, "0"]
+              files: {toy.cfg: server=node-0}
+              client: {className: org.example.toyserver.ToyClient, settings: {port: "7000"}}
+              log: {forbidden: [failing]}
+            """.formatted(classPath) + SMALL);
     }
 
     @Test
