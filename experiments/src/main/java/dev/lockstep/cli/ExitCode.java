@@ -25,8 +25,9 @@ public final class ExitCode {
 
     private ExitCode() {}
 
-    /** Returns the code of a study. */
+    /** Returns the code of a study, and records its verdict. */
     public static int of(Outcome outcome, CommandSession session) {
+        session.conclude(outcome);
         return switch (outcome.status()) {
             case PASSED, UNDECIDED -> HELD;
             case FAILED -> FAILED;

@@ -7,6 +7,7 @@ import dev.lockstep.sweep.RunFigures;
 import dev.lockstep.sweep.SweepRun;
 import dev.lockstep.sweep.SweepSink;
 import dev.lockstep.threshold.BoundedFigure;
+import dev.lockstep.threshold.RunThreshold;
 import dev.lockstep.threshold.Thresholds;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -70,6 +71,12 @@ public final class BenchGrades implements SweepSink {
                         run.result(),
                         extraMetrics,
                         "seed " + run.result().seed()));
+    }
+
+    /** Returns the outcomes of a case's latest run under the bounds of the lowest grade, which decide whether it fails. */
+    @Internal
+    public List<RunThreshold> latestCritical(int index) {
+        return bounds.get(index).get(Grade.BOUNDED.size() - 1).latest();
     }
 
     /**

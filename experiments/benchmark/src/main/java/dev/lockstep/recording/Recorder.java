@@ -1,6 +1,7 @@
 package dev.lockstep.recording;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.lockstep.data.ExtendedObject;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.RealResult;
@@ -9,6 +10,8 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.SweepRun;
 import dev.lockstep.sweep.SweepSink;
+import dev.lockstep.threshold.RunThreshold;
+import dev.lockstep.threshold.Thresholds;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -20,6 +23,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -32,6 +36,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Recorder implements SweepSink, AutoCloseable {
 
+    private static final int MAX_FINDINGS = 20;
+
     private final @Nullable HistoryFiles files;
     private final Consumer<String> warnings;
     private final Set<String> scenarios = new HashSet<>();
@@ -39,9 +45,16 @@ public final class Recorder implements SweepSink, AutoCloseable {
     private @Nullable LineSink sink;
     private @Nullable String session;
     private @Nullable Cell latest;
+    private @Nullable Described described;
+    private List<String> plugIns = List.of();
+    private boolean isLatestSaved;
     private int runs;
     private int lost;
+    private boolean lacksThresholds;
     private @Nullable String reason;
+
+    /** What all runs of a cell share. */
+    private record Described(Cell cell, RunOrigin origin) {}
 
     /** Returns the session ID, or null if recording is disabled. */
     @Internal
@@ -78,11 +91,31 @@ public final class Recorder implements SweepSink, AutoCloseable {
         return recorder;
     }
 
+    /** Declares the paths of {@code --with}, before the first run. */
+    @Internal
+    public Recorder loading(List<String> paths) {
+        plugIns = paths.stream()
+                .map(path -> Path.of(path).toAbsolutePath().toString())
+                .toList();
+        return this;
+    }
+
     @Override
     public void completed(SweepRun run) {
         if (files != null) {
             add(run.cell(), run.result());
         }
+    }
+
+    /** Returns a sink for the runs of a search, which records each with its outcome under the search's bounds. */
+    @Internal
+    public SweepSink evaluating(Thresholds bounds) {
+        return files == null
+                ? this
+                : run -> {
+                    completed(run);
+                    thresholds(bounds.ofUnwatched(run.result()));
+                };
     }
 
     /**
@@ -105,6 +138,26 @@ public final class Recorder implements SweepSink, AutoCloseable {
         if (files != null) {
             Cell cell = cellOf(scenario, parameters);
             add(cell, Lines.run(runs, cell, result, hasNewProtocol(cell)));
+        }
+    }
+
+    /** Records the thresholds of the run that was added last. */
+    @Internal
+    public void thresholds(List<RunThreshold> outcomes) {
+        if (isLatestSaved && !outcomes.isEmpty() && !write(Spool.THRESHOLDS, new ThresholdsLine(runs - 1, outcomes))) {
+            // with a verdict, the run would appear to have had no thresholds
+            lacksThresholds = true;
+        }
+    }
+
+    /** Records the verdict that the command reports. See {@link VerdictLine}. */
+    @Internal
+    public void concluded(String status, List<String> findings) {
+        if (!lacksThresholds) {
+            write(
+                    Spool.VERDICT,
+                    new VerdictLine(
+                            status, findings.stream().limit(MAX_FINDINGS).toList()));
         }
     }
 
@@ -159,6 +212,18 @@ public final class Recorder implements SweepSink, AutoCloseable {
         add(cell, Lines.run(runs, cell, result, hasNewProtocol(cell)));
     }
 
+    private RunOrigin originOf(Cell cell) {
+        Described known = described;
+        if (known == null || !known.cell().equals(cell)) {
+            // the hash of a cell that an experiment runs also covers the experiment's parameters
+            boolean isPlain =
+                    cellOf(cell.scenario(), cell.parameters()).scenarioHash().equals(cell.scenarioHash());
+            known = new Described(cell, RunOrigin.of(cell.scenario(), !isPlain, plugIns));
+            described = known;
+        }
+        return known.origin();
+    }
+
     /**
      * Returns the cell of a scenario, caching the last one. Consecutive runs usually share a scenario, and comparing is
      * cheaper than hashing.
@@ -180,6 +245,7 @@ public final class Recorder implements SweepSink, AutoCloseable {
 
     private void add(Cell cell, RunLine run) {
         runs++;
+        isLatestSaved = false;
         String hash = cell.scenarioHash();
         if (!scenarios.contains(hash)) {
             boolean isWritten =
@@ -190,14 +256,15 @@ public final class Recorder implements SweepSink, AutoCloseable {
             }
             scenarios.add(hash);
         }
-        if (write(Spool.RUN, run)) {
+        if (write(Spool.RUN, new ExtendedObject(run, Spool.ORIGIN, originOf(cell)))) {
+            isLatestSaved = true;
             protocols.add(run.protocol());
         } else {
             lost++;
         }
     }
 
-    private boolean write(String kind, Record line) {
+    private boolean write(String kind, Object line) {
         if (sink == null) {
             return false;
         }

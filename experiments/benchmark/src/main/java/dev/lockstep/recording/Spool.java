@@ -8,12 +8,17 @@ import java.util.Map;
 /** The naming scheme and line format of spool files. */
 final class Spool {
 
-    static final FileFormat FORMAT = new FileFormat("lockstep-spool", 1);
+    static final FileFormat FORMAT = new FileFormat("lockstep-spool", 2);
 
     static final String SESSION = "session";
     static final String SCENARIO = "scenario";
     static final String RUN = "run";
+    static final String THRESHOLDS = "thresholds";
+    static final String VERDICT = "verdict";
     static final String END = "end";
+
+    /** The field of a run that has its {@link RunOrigin}. Version 1 lacks it. */
+    static final String ORIGIN = "origin";
 
     /**
      * The position of the one byte that a session locks. It is beyond all content, because Windows lets no other process
@@ -49,7 +54,7 @@ final class Spool {
     }
 
     /** Formats a line as a JSON object with a single field, whose name is the kind of line. */
-    static String line(String kind, Record value) {
+    static String line(String kind, Object value) {
         return LockstepMapper.json().write(Map.of(kind, value));
     }
 

@@ -1,9 +1,11 @@
 package dev.lockstep.recording;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.io.ByteStreams;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.node.Internal;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -170,9 +172,22 @@ public final class SpooledSession implements AutoCloseable {
         switch (kind) {
             case Spool.SESSION -> reader.session(json.bind(tree.path(kind), SessionLine.class));
             case Spool.SCENARIO -> reader.scenario(json.bind(tree.path(kind), ScenarioLine.class));
-            case Spool.RUN -> reader.run(json.bind(tree.path(kind), RunLine.class));
+            case Spool.RUN -> bindRun(tree.path(kind), reader);
+            case Spool.THRESHOLDS -> reader.thresholds(json.bind(tree.path(kind), ThresholdsLine.class));
+            case Spool.VERDICT -> reader.verdict(json.bind(tree.path(kind), VerdictLine.class));
             case Spool.END -> reader.end(json.bind(tree.path(kind), EndLine.class));
-            default -> throw new InvalidInputException("the line must be a session, scenario, run or end record");
+            default ->
+                throw new InvalidInputException(
+                        "the line must be a session, scenario, run, thresholds, verdict or end record");
+        }
+    }
+
+    private static void bindRun(JsonNode fields, Reader reader) {
+        JsonNode origin = fields instanceof ObjectNode object ? object.remove(Spool.ORIGIN) : null;
+        RunLine run = LockstepMapper.json().bind(fields, RunLine.class);
+        reader.run(run);
+        if (origin != null) {
+            reader.origin(run.number(), LockstepMapper.json().bind(origin, RunOrigin.class));
         }
     }
 
@@ -219,6 +234,18 @@ public final class SpooledSession implements AutoCloseable {
 
         /** Receives a completed run. */
         void run(RunLine line);
+
+        /** Receives the origin of the preceding run. */
+        @Internal
+        default void origin(int run, RunOrigin origin) {}
+
+        /** Receives the thresholds of the preceding run. */
+        @Internal
+        default void thresholds(ThresholdsLine line) {}
+
+        /** Receives the verdict of the session. */
+        @Internal
+        default void verdict(VerdictLine line) {}
 
         /** Receives the end of the session. */
         void end(EndLine line);

@@ -241,6 +241,23 @@ final class Threshold {
         return value;
     }
 
+    /** Returns the outcome in one run, without adding it. {@code watch} is null if its windows were not watched. */
+    RunThreshold ofRun(RunResult result, Map<String, Double> extraMetrics, @Nullable WindowWatch watch) {
+        if (!result.held()) {
+            return new RunThreshold(text, null, "NOT EVALUATED: a check failed");
+        } else if (window != null && watch == null) {
+            return new RunThreshold(text, null, "UNKNOWN: the windows of this run were not recorded");
+        }
+        Threshold alone = new Threshold(text, measure, relation, bound, window == null ? 0 : window.lengthNanos());
+        alone.whyAbsent = whyAbsent;
+        alone.hint = hint;
+        alone.add(result, extraMetrics, watch == null ? WindowWatch.NONE : watch, "");
+        String breached = alone.breaches.isEmpty()
+                ? ""
+                : "; first breached " + alone.breaches.get(0).interval();
+        return new RunThreshold(text, alone.isMet(), alone.outcome() + breached);
+    }
+
     WindowedOutcome windowedOutcome() {
         return new WindowedOutcome(text, isEvaluated() && isMet(), outcome(), breachCount, breaches);
     }

@@ -54,6 +54,8 @@ public final class Thresholds {
     /** The runs that were passed to {@link #prepare} and are not yet added. */
     private final Map<RunKey, WindowWatch> prepared = new ConcurrentHashMap<>();
 
+    private List<RunThreshold> latest = List.of();
+
     private record RunKey(Scenario scenario, long seed) {}
 
     private Thresholds(List<Threshold> thresholds) {
@@ -162,15 +164,32 @@ public final class Thresholds {
         if (result.held()) {
             // the watch may be that of an equal run which is still executing
             add(result, extraMetrics, watch == null || !watch.hasEnded() ? repeat(scenario, result) : watch, run);
+        } else {
+            latest = ofUnwatched(result);
         }
     }
 
     /** Evaluates a run with both additional metrics and windows. */
     @Internal
     public void add(RunResult result, Map<String, Double> extraMetrics, WindowWatch watch, String run) {
+        latest = thresholds.stream()
+                .map(one -> one.ofRun(result, extraMetrics, watch))
+                .toList();
         if (result.held()) {
             thresholds.forEach(threshold -> threshold.add(result, extraMetrics, watch, run));
         }
+    }
+
+    /** Returns the outcomes in the run that was added last. */
+    @Internal
+    public List<RunThreshold> latest() {
+        return latest;
+    }
+
+    /** Returns the outcomes in a run without adding it. Those of windowed thresholds are unknown. */
+    @Internal
+    public List<RunThreshold> ofUnwatched(RunResult result) {
+        return thresholds.stream().map(one -> one.ofRun(result, Map.of(), null)).toList();
     }
 
     private WindowWatch repeat(Scenario scenario, RunResult result) {

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param protocol the protocol name
  * @param kind the command, such as {@code sweep}
  * @param since the earliest start time, in UTC
- * @param isFailed whether to select only failures: runs that failed a check, and sessions that contain such a run,
- *     exited with a non-zero code or were aborted
+ * @param isFailed whether to select only failures: runs that failed a check or crossed a threshold, and sessions that
+ *     have a failed check, exited with a non-zero code or were aborted
  */
 public record HistoryFilter(
         @Nullable String scenario,
@@ -44,7 +44,9 @@ public record HistoryFilter(
         condition.addIfPresent("r.protocol = ?", protocol);
         addCommon(condition);
         if (isFailed) {
-            condition.add("NOT r.held");
+            // the probes of a search that passed cross its bounds by design
+            condition.add("(NOT r.held OR (s.exit_code IS DISTINCT FROM 0"
+                    + " AND r.run IN (SELECT run FROM thresholds WHERE NOT met)))");
         }
         return condition;
     }

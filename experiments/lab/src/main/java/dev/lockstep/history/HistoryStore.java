@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -30,8 +31,10 @@ public final class HistoryStore implements AutoCloseable {
 
     private final StoreLock lock;
     private final Database database;
+    private final boolean isComplete;
 
-    private HistoryStore(StoreLock lock, Database database) {
+    private HistoryStore(StoreLock lock, Database database, boolean isComplete) {
+        this.isComplete = isComplete;
         this.lock = lock;
         this.database = database;
     }
@@ -46,10 +49,11 @@ public final class HistoryStore implements AutoCloseable {
      * Queries cannot modify it or access any other file.
      */
     public static HistoryStore openReadOnly(HistoryFiles files, Consumer<String> messages) {
-        open(files, messages).close();
+        HistoryStore imported = open(files, messages);
+        imported.close();
         StoreLock lock = StoreLock.acquire(files, LOCK_TIMEOUT, messages);
         try {
-            return new HistoryStore(lock, Database.openReadOnly(files.store()));
+            return new HistoryStore(lock, Database.openReadOnly(files.store()), imported.isComplete);
         } catch (RuntimeException e) {
             lock.close();
             throw e;
@@ -76,8 +80,7 @@ public final class HistoryStore implements AutoCloseable {
             Database database = Database.open(files.store());
             try {
                 StoreFormat.requireKnown(database, files.store());
-                new SpoolImporter(database, files, messages).importSpool();
-                return new HistoryStore(lock, database);
+                return new HistoryStore(lock, database, new SpoolImporter(database, files, messages).importSpool());
             } catch (RuntimeException e) {
                 database.close();
                 throw e;
@@ -93,7 +96,7 @@ public final class HistoryStore implements AutoCloseable {
         return new SessionQueries(database).newest(filter, limit);
     }
 
-    /** Looks up which of the sessions have invalid timings. */
+    /** Looks up the verdicts and marks of the sessions. */
     @Internal
     public SessionList list(List<SessionRow> sessions) {
         return new SessionQueries(database).list(sessions);
@@ -117,9 +120,13 @@ public final class HistoryStore implements AutoCloseable {
     public void remove(List<SessionRow> sessions) {
         database.inTransaction(() -> {
             for (SessionRow session : sessions) {
-                database.execute(
-                        "DELETE FROM stored.figure WHERE run IN (SELECT run FROM stored.run WHERE session = ?)",
-                        session.session());
+                for (String table : List.of("figure", "threshold", "origin")) {
+                    database.execute(
+                            "DELETE FROM stored." + table
+                                    + " WHERE run IN (SELECT run FROM stored.run WHERE session = ?)",
+                            session.session());
+                }
+                database.execute("DELETE FROM stored.verdict WHERE session = ?", session.session());
                 database.execute("DELETE FROM stored.run WHERE session = ?", session.session());
                 database.execute("DELETE FROM stored.session WHERE session = ?", session.session());
             }
@@ -138,6 +145,18 @@ public final class HistoryStore implements AutoCloseable {
     @Internal
     public List<RunRow> runs(SessionRow session, String scenarioHash, int limit) {
         return new RunQueries(database).ofSetting(session.session(), scenarioHash, limit);
+    }
+
+    /** Returns the thresholds of some runs of a session, by their ids. */
+    @Internal
+    public Map<String, RunThresholds> thresholds(SessionRow session, List<RunRow> runs) {
+        return new RunQueries(database).thresholds(session.session(), runs);
+    }
+
+    /** Returns whether every spool file could be imported. */
+    @Internal
+    public boolean isComplete() {
+        return isComplete;
     }
 
     /** Returns the first {@code limit} configurations of a session. */

@@ -1,15 +1,20 @@
 package dev.lockstep.history;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.base.Splitter;
 import dev.lockstep.check.Undecided;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.NameOrder;
 import dev.lockstep.measure.Availability;
 import dev.lockstep.recording.RunLine;
+import dev.lockstep.recording.RunOrigin;
 import dev.lockstep.sweep.RunFigures;
+import dev.lockstep.threshold.RunThreshold;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +37,8 @@ final class RunQueries {
     private static final String SETTINGS = """
             SELECT scenario_hash, arg_min(r.scenario, number) AS scenario, arg_min(parameters, number) AS parameters,
                 count(DISTINCT r.run) AS runs, count(DISTINCT r.run) FILTER (NOT held) AS failed,
+                count(DISTINCT r.run) FILTER (r.run IN (SELECT run FROM thresholds WHERE NOT met)) AS crossed,
+                string_agg(DISTINCT f.name, ' ') FILTER (held AND starts_with(f.name, ?)) AS bounds,
                 avg(f.value) FILTER (held AND f.name = ?) AS throughput,
                 avg(f.value) FILTER (held AND f.name = ?) AS p50,
                 avg(f.value) FILTER (held AND f.name = ?) AS p99,
@@ -70,11 +77,14 @@ final class RunQueries {
                         parameters(row.getString("parameters")),
                         row.getLong("runs"),
                         row.getLong("failed"),
+                        row.getLong("crossed"),
                         SessionQueries.number(row, "throughput"),
                         SessionQueries.number(row, "p50"),
                         SessionQueries.number(row, "p99"),
-                        SessionQueries.number(row, "availability")),
+                        SessionQueries.number(row, "availability"),
+                        lowerBounds(row.getString("bounds"))),
                 SETTINGS,
+                RunLine.LOWER_BOUND,
                 RunFigures.OPERATIONS_PER_SECOND,
                 RunFigures.LATENCY_P50,
                 RunFigures.LATENCY_P99,
@@ -83,20 +93,61 @@ final class RunQueries {
                 limit);
     }
 
+    private static List<String> lowerBounds(@Nullable String marks) {
+        return marks == null ? List.of() : Splitter.on(' ').splitToList(marks.replace(RunLine.LOWER_BOUND, ""));
+    }
+
+    /** Returns the thresholds of some runs of a session, by their ids. */
+    Map<String, RunThresholds> thresholds(String session, List<RunRow> runs) {
+        Map<String, List<RunThreshold>> stored = new HashMap<>();
+        database.forEach(
+                row -> stored.computeIfAbsent(row.getString("run"), first -> new ArrayList<>())
+                        .add(new RunThreshold(
+                                row.getString("threshold"),
+                                row.getObject("met", Boolean.class),
+                                row.getString("outcome"))),
+                "SELECT * FROM stored.threshold WHERE starts_with(run, ?) ORDER BY position",
+                session + "/");
+        // only a session that got as far as its verdict has recorded all thresholds
+        boolean isComplete = !database.query(
+                        row -> row.getString(1), "SELECT status FROM verdicts WHERE session = ?", session)
+                .isEmpty();
+        Map<String, RunThresholds> thresholds = new LinkedHashMap<>();
+        for (RunRow run : runs) {
+            List<RunThreshold> outcomes = stored.getOrDefault(run.run(), List.of());
+            thresholds.put(
+                    run.run(), outcomes.isEmpty() && !isComplete ? RunThresholds.UNKNOWN : RunThresholds.of(outcomes));
+        }
+        return thresholds;
+    }
+
     /** Returns a run with its scenario and full result. */
     Optional<StoredRunResult> whole(String run) {
         List<RunRow> found = database.query(RunQueries::row, RUNS.replace("session = ?", "run = ?"), run, 1);
+        if (found.isEmpty()) {
+            return Optional.empty();
+        }
+        RunThresholds thresholds =
+                thresholds(run.substring(0, run.lastIndexOf('/')), found).getOrDefault(run, RunThresholds.UNKNOWN);
         return database
                 .query(
                         row -> new StoredRunResult(
                                 found.get(0),
                                 LockstepMapper.json().readTree(row.getString("content")),
-                                LockstepMapper.json().readTree(row.getString("result"))),
-                        "SELECT s.content, r.result FROM stored.run r JOIN stored.scenario s USING (scenario_hash)"
+                                LockstepMapper.json().readTree(row.getString("result")),
+                                thresholds,
+                                origin(row.getString("origin"))),
+                        "SELECT s.content, r.result, o.content AS origin FROM stored.run r"
+                                + " JOIN stored.scenario s USING (scenario_hash) LEFT JOIN stored.origin o USING (run)"
                                 + " WHERE r.run = ? LIMIT 1",
                         run)
                 .stream()
                 .findFirst();
+    }
+
+    private static @Nullable RunOrigin origin(@Nullable String json) {
+        LockstepMapper mapper = LockstepMapper.json();
+        return json == null ? null : mapper.bind(mapper.readTree(json), RunOrigin.class);
     }
 
     /** Returns the mean of a metric for each distinct scenario with the given name. */

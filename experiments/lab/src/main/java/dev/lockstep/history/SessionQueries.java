@@ -2,6 +2,7 @@ package dev.lockstep.history;
 
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.recording.RunLine;
+import dev.lockstep.recording.VerdictLine;
 import dev.lockstep.scenario.ResourceValues;
 import dev.lockstep.sweep.RunFigures;
 import java.sql.ResultSet;
@@ -9,8 +10,11 @@ import java.sql.SQLException;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -32,8 +36,9 @@ final class SessionQueries {
             FROM alike a JOIN runs r USING (session) JOIN figures f USING (run) GROUP BY r.session
         )
         SELECT w.* EXCLUDE (fingerprint),
-            (SELECT count(*) FROM runs r JOIN figures f USING (run)
-                WHERE r.session = w.session AND r.held AND f.name IN ('%s', '%s')) AS undecided,
+            (SELECT count(DISTINCT run) FROM runs r JOIN figures f USING (run)
+                WHERE r.session = w.session AND r.held AND f.name IN ('%s', '%s')
+                    AND r.session NOT IN (SELECT session FROM verdicts WHERE status = 'PASSED')) AS undecided,
             m.operations_per_second, m.latency_p99_millis,
             coalesce(w.fingerprint, CASE WHEN a.runs = 1 THEN a.fingerprint END) AS fingerprint
         FROM wanted w LEFT JOIN alike a USING (session) LEFT JOIN means m USING (session)
@@ -77,16 +82,40 @@ final class SessionQueries {
     }
 
     SessionList list(List<SessionRow> sessions) {
-        Set<String> invalid = Set.copyOf(database.query(
+        Set<String> crossed = Set.copyOf(database.query(
                 row -> row.getString(1),
-                "SELECT DISTINCT session FROM runs JOIN figures f USING (run) WHERE f.name = ? AND f.value > 0",
-                ResourceValues.INVALID_TIMINGS));
+                "SELECT DISTINCT session FROM runs JOIN thresholds USING (run) WHERE NOT met"));
+        Map<String, VerdictLine> recorded = new HashMap<>();
+        database.forEach(
+                row -> recorded.put(
+                        row.getString(1),
+                        new VerdictLine(
+                                row.getString(2), row.getString(3).lines().toList())),
+                "SELECT session, status, findings FROM verdicts");
+        Map<String, SessionVerdict> verdicts = new LinkedHashMap<>();
+        for (SessionRow session : sessions) {
+            VerdictLine line = recorded.get(session.session());
+            verdicts.put(
+                    session.session(),
+                    line == null
+                            ? SessionVerdict.of(session)
+                            : SessionVerdict.of(
+                                    session, line.status(), line.findings(), crossed.contains(session.session())));
+        }
         return new SessionList(
                 sessions,
-                sessions.stream()
-                        .map(SessionRow::session)
-                        .filter(invalid::contains)
-                        .toList());
+                marked(sessions, ResourceValues.INVALID_TIMINGS),
+                marked(sessions, RunLine.LOWER_BOUND + RunFigures.LATENCY_P99),
+                verdicts);
+    }
+
+    /** Returns the ids of the sessions that have a run with a positive value of a metric. */
+    private List<String> marked(List<SessionRow> sessions, String metric) {
+        Set<String> all = Set.copyOf(database.query(
+                row -> row.getString(1),
+                "SELECT DISTINCT session FROM runs JOIN figures f USING (run) WHERE f.name = ? AND f.value > 0",
+                metric));
+        return sessions.stream().map(SessionRow::session).filter(all::contains).toList();
     }
 
     private List<SessionRow> select(String condition, int limit, Object... values) {

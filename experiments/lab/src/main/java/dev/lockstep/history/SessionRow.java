@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  * @param failed the number of runs that failed a check
  * @param operationsPerSecond the mean throughput of the runs, or null if their scenarios differ
  * @param latencyP99Millis the mean of the runs' p99 latencies, or null
- * @param undecided the number of runs that failed no check, but had undecided checks or none at all
+ * @param undecided the number of runs that failed no check, but had undecided checks or none at all; 0 if the
+ *     command passed, because it then did not count them
  */
 public record SessionRow(
         String session,

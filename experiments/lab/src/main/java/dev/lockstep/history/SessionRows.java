@@ -5,10 +5,14 @@ import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.recording.EndLine;
 import dev.lockstep.recording.Machine;
 import dev.lockstep.recording.RunLine;
+import dev.lockstep.recording.RunOrigin;
 import dev.lockstep.recording.ScenarioLine;
 import dev.lockstep.recording.SessionLine;
 import dev.lockstep.recording.SpooledSession;
+import dev.lockstep.recording.ThresholdsLine;
+import dev.lockstep.recording.VerdictLine;
 import dev.lockstep.store.ShellWords;
+import dev.lockstep.threshold.RunThreshold;
 import java.sql.SQLException;
 import java.util.HashSet;
 import java.util.Set;
@@ -26,6 +30,8 @@ final class SessionRows implements SpooledSession.Reader, AutoCloseable {
     private final DuckDBAppender scenarios;
     private final DuckDBAppender runs;
     private final DuckDBAppender figures;
+    private final DuckDBAppender origins;
+    private final DuckDBAppender thresholds;
     private final Set<String> knownScenarios = new HashSet<>();
     private final String session;
     private @Nullable EndLine end;
@@ -37,6 +43,8 @@ final class SessionRows implements SpooledSession.Reader, AutoCloseable {
         this.scenarios = database.appender("scenario");
         this.runs = database.appender("run");
         this.figures = database.appender("figure");
+        this.origins = database.appender("origin");
+        this.thresholds = database.appender("threshold");
     }
 
     @Override
@@ -77,6 +85,41 @@ final class SessionRows implements SpooledSession.Reader, AutoCloseable {
     }
 
     @Override
+    public void origin(int run, RunOrigin origin) {
+        append(() -> origins.beginRow()
+                .append(session + "/" + run)
+                .append(LockstepMapper.json().write(origin))
+                .endRow());
+    }
+
+    @Override
+    public void thresholds(ThresholdsLine line) {
+        append(() -> {
+            int position = 0;
+            for (RunThreshold one : line.outcomes()) {
+                thresholds
+                        .beginRow()
+                        .append(session + "/" + line.run())
+                        .append(position++)
+                        .append(one.threshold())
+                        .append(one.met())
+                        .append(one.outcome())
+                        .endRow();
+            }
+        });
+    }
+
+    @Override
+    public void verdict(VerdictLine line) {
+        database.execute("DELETE FROM stored.verdict WHERE session = ?", session);
+        database.execute(
+                "INSERT INTO stored.verdict VALUES (?, ?, ?)",
+                session,
+                line.status(),
+                String.join("\n", line.findings()));
+    }
+
+    @Override
     public void end(EndLine line) {
         end = line;
     }
@@ -113,10 +156,14 @@ final class SessionRows implements SpooledSession.Reader, AutoCloseable {
     public void close() throws SQLException {
         try (scenarios;
                 runs;
-                figures) {
+                figures;
+                origins;
+                thresholds) {
             scenarios.flush();
             runs.flush();
             figures.flush();
+            origins.flush();
+            thresholds.flush();
         }
     }
 

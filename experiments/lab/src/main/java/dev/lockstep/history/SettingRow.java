@@ -1,6 +1,7 @@
 package dev.lockstep.history;
 
 import dev.lockstep.node.Internal;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -13,10 +14,12 @@ import org.jspecify.annotations.Nullable;
  * @param parameters the scenario overrides
  * @param runs the number of runs
  * @param failed the number of runs that failed a check
+ * @param crossed the number of runs that are known to have crossed a threshold
  * @param operationsPerSecond the throughput
  * @param latencyP50Millis the median latency
  * @param latencyP99Millis the 99th percentile latency
  * @param availability the fraction of requests that succeeded within the deadline
+ * @param lowerBounds the names of the metrics whose mean is only a lower bound
  */
 @Internal
 public record SettingRow(
@@ -25,7 +28,9 @@ public record SettingRow(
         Map<String, String> parameters,
         long runs,
         long failed,
+        long crossed,
         @Nullable Double operationsPerSecond,
         @Nullable Double latencyP50Millis,
         @Nullable Double latencyP99Millis,
-        @Nullable Double availability) {}
+        @Nullable Double availability,
+        List<String> lowerBounds) {}

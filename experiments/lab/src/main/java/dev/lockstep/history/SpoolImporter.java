@@ -31,8 +31,9 @@ final class SpoolImporter {
         this.messages = messages;
     }
 
-    /** Imports all spool files. */
-    void importSpool() {
+    /** Imports all spool files, and returns whether none was rejected. */
+    boolean importSpool() {
+        boolean isComplete = true;
         List<String> running = new ArrayList<>();
         for (Path file : SpooledSession.files(files)) {
             try {
@@ -41,9 +42,11 @@ final class SpoolImporter {
                 }
             } catch (InvalidInputException e) {
                 messages.accept("not imported into the history: " + e.getMessage());
+                isComplete = false;
             }
         }
         markOthersAborted(running);
+        return isComplete;
     }
 
     /** Imports the new part of a file, and returns whether its session is over. */

@@ -49,7 +49,7 @@ final class StoreFormat {
     }
 
     /**
-     * Checks that a database has a supported schema. Version 1 is the only one, so there are no migrations.
+     * Checks that a database has a supported schema, and adds the tables that earlier releases did not have.
      *
      * @param file the database's path, for messages
      * @throws InvalidInputException if it is not a run database, or is from a newer version
@@ -75,6 +75,9 @@ final class StoreFormat {
                     + ", written by lockstep " + format.lockstepVersion() + "; this release, "
                     + LockstepVersion.current()
                     + ", supports versions up to " + VERSION);
+        }
+        if (!tables.contains("stored.verdict")) {
+            database.inTransaction(() -> database.execute(sql("schema-1-verdicts.sql")));
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.lockstep.history;
 
 import com.google.common.collect.ImmutableSortedMap;
+import dev.lockstep.node.Internal;
 import dev.lockstep.sweep.RunFigures;
 import java.util.List;
 import java.util.SortedMap;
@@ -46,5 +47,20 @@ public record Trend(
             List<TrendPoint> points,
             List<TrendAlert> alerts) {
         this(scenario, parameters, clock, points, alerts, List.of());
+    }
+
+    /** Returns whether the latest period has a value of a metric. */
+    @Internal
+    public boolean hasLatestValue(String metric) {
+        return !points.isEmpty() && points.get(points.size() - 1).means().containsKey(metric);
+    }
+
+    /** Returns the metrics whose latest value has none to be compared with, as after an edit of the scenario or a redefinition. */
+    @Internal
+    public List<String> uncompared(List<String> metrics) {
+        return metrics.stream()
+                .filter(this::hasLatestValue)
+                .filter(metric -> points.size() < 2 || !TrendRules.isComparable(points.get(points.size() - 2), metric))
+                .toList();
     }
 }

@@ -73,11 +73,20 @@ final class TrendRules {
         }
     }
 
+    /** Returns whether a period has a value with which the next one's can be compared. */
+    static boolean isComparable(TrendPoint before, String metric) {
+        return before.means().containsKey(comparedAs(before, metric));
+    }
+
+    /** A period from before the measurement window has only the values of the whole run. */
+    private static String comparedAs(TrendPoint before, String metric) {
+        return before.means().containsKey(metric)
+                ? metric
+                : WindowMetrics.counterpartOf(metric).orElse(metric);
+    }
+
     private static void addChange(TrendPoint before, TrendPoint now, Metric measure, List<TrendAlert> alerts) {
-        // a period from before the measurement window has only the values of the whole run
-        String name = before.means().containsKey(measure.name())
-                ? measure.name()
-                : WindowMetrics.counterpartOf(measure.name()).orElse(measure.name());
+        String name = comparedAs(before, measure.name());
         if (now.coverage(name) < (1 - TOLERANCE) * before.coverage(name)) {
             alerts.add(new TrendAlert(
                     TrendAlert.Rule.MISSING, now.from(), name, now.coverage(name), before.coverage(name)));

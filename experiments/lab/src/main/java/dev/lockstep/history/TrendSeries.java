@@ -121,6 +121,14 @@ final class TrendSeries {
         if (!invalid.isEmpty()) {
             warnings.add("the values and alerts include runs with invalid timings in " + String.join(", ", invalid));
         }
+        List<String> failed = points.stream()
+                .filter(point -> point.failed() > 0)
+                .map(TrendPoint::from)
+                .toList();
+        if (!failed.isEmpty()) {
+            warnings.add(
+                    "the values and alerts include runs that a failed check ended in " + String.join(", ", failed));
+        }
         for (Metric metric : watched) {
             if (redefined.contains(metric.name())) {
                 warnings.add(metric.name()

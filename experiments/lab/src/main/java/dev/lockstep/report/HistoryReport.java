@@ -15,7 +15,7 @@ public final class HistoryReport {
     private final SessionList list;
 
     public HistoryReport(List<SessionRow> sessions) {
-        this(new SessionList(sessions, List.of()));
+        this(new SessionList(sessions));
     }
 
     @Internal
@@ -38,28 +38,17 @@ public final class HistoryReport {
                     session.kind(),
                     session.subject(),
                     runs(session),
-                    outcome(session) + (list.invalidTimings().contains(session.session()) ? ", invalid timings" : ""),
+                    list.verdictOf(session).text()
+                            + (list.invalidTimings().contains(session.session()) ? ", invalid timings" : ""),
                     format(session.operationsPerSecond()),
-                    format(session.latencyP99Millis()),
+                    (session.latencyP99Millis() != null && list.lowerBounds().contains(session.session())
+                                    ? ReportNumbers.ABOVE
+                                    : "")
+                            + format(session.latencyP99Millis()),
                     session.commit() + (session.changed() ? ", changed" : ""),
                     session.fingerprint() == null ? "" : session.fingerprint());
         }
         out.println(table);
-    }
-
-    /** Summarizes how a session ended. */
-    static String outcome(SessionRow session) {
-        String checks = session.failed() == 0 ? "" : ReportNumbers.integer(session.failed()) + " failed, ";
-        Integer exitCode = session.exitCode();
-        if (exitCode == null) {
-            return checks + session.state();
-        }
-        return switch (exitCode) {
-            case 0 -> session.undecided() == 0 ? "passed" : ReportNumbers.integer(session.undecided()) + " undecided";
-            case 1 -> session.failed() == 0 ? "exit code 1" : ReportNumbers.integer(session.failed()) + " failed";
-            case 130 -> checks + "interrupted";
-            default -> checks + "exit code " + exitCode;
-        };
     }
 
     /** Truncates an ISO 8601 timestamp to the minute. */

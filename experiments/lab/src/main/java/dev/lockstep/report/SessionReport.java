@@ -1,14 +1,20 @@
 package dev.lockstep.report;
 
 import dev.lockstep.history.RunRow;
+import dev.lockstep.history.RunThresholds;
 import dev.lockstep.history.SessionRow;
+import dev.lockstep.history.SessionVerdict;
+import dev.lockstep.history.StoredRunResult;
 import dev.lockstep.metric.ResourceNoise;
+import dev.lockstep.node.Internal;
+import dev.lockstep.page.Tone;
 import dev.lockstep.recording.RunLine;
 import dev.lockstep.sweep.RunFigures;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The report on one session in the run database: all metrics if it has a single run, otherwise one row per run. */
@@ -16,6 +22,9 @@ public final class SessionReport {
 
     private final SessionRow session;
     private final List<RunRow> runs;
+    private final SessionVerdict verdict;
+    private final Map<String, RunThresholds> thresholds;
+    private final @Nullable RepeatCommand repeat;
 
     /**
      * Creates a report.
@@ -23,13 +32,32 @@ public final class SessionReport {
      * @param runs the first runs of the session, possibly not all
      */
     public SessionReport(SessionRow session, List<RunRow> runs) {
+        this(session, runs, SessionVerdict.of(session), Map.of(), null);
+    }
+
+    /**
+     * Creates a report with all that the database has.
+     *
+     * @param thresholds those of each run, by its id
+     * @param only the session's run if it has exactly one, or else null
+     */
+    @Internal
+    public SessionReport(
+            SessionRow session,
+            List<RunRow> runs,
+            SessionVerdict verdict,
+            Map<String, RunThresholds> thresholds,
+            @Nullable StoredRunResult only) {
         this.session = session;
         this.runs = runs;
+        this.verdict = verdict;
+        this.thresholds = thresholds;
+        this.repeat = only == null ? null : RepeatCommand.of(only);
     }
 
     /** Prints the session's metadata and its runs. */
     public void print(PrintStream out) {
-        out.println("session      " + session.session() + "   " + HistoryReport.outcome(session));
+        out.println("session      " + session.session() + "   " + verdict.text());
         out.println("command      " + session.command());
         out.println("started      " + session.startedAt()
                 + (session.endedAt() == null ? "" : "   ended " + session.endedAt()));
@@ -39,7 +67,16 @@ public final class SessionReport {
         if (session.fingerprint() != null) {
             out.println("fingerprint  " + session.fingerprint());
         }
+        if (repeat != null) {
+            Stream.of(repeat.command(), repeat.note())
+                    .filter(line -> line != null && !line.isEmpty())
+                    .forEach(line -> out.println("repeat       " + line));
+        }
         out.println();
+        if (session.runs() != 1 && !verdict.findings().isEmpty()) {
+            verdict.findings().forEach(out::println);
+            out.println();
+        }
         if (runs.size() == 1) {
             printOnly(runs.get(0), out);
         } else {
@@ -50,7 +87,7 @@ public final class SessionReport {
         }
     }
 
-    private static void printOnly(RunRow run, PrintStream out) {
+    private void printOnly(RunRow run, PrintStream out) {
         out.println("scenario " + run.scenario() + "   " + parameters(run) + "   seed " + run.seed());
         if (run.violation() != null) {
             out.println("A CHECK FAILED: " + run.violation());
@@ -59,8 +96,16 @@ public final class SessionReport {
             out.println("INVALID TIMINGS: other processes were busy");
         }
         UndecidedText.lines(run.undecided()).forEach(line -> out.println("UNDECIDED: " + line));
+        if (thresholdsOf(run).equals(RunThresholds.UNKNOWN)) {
+            out.println("thresholds   unknown: none were recorded");
+        }
+        thresholdsOf(run)
+                .outcomes()
+                .forEach(one -> out.println("threshold    " + one.threshold() + "  " + one.outcome()));
         TextTable table = new TextTable().text("metric").figures("value");
-        run.figures().forEach((name, value) -> table.row(name, ReportNumbers.of(value)));
+        run.figures()
+                .forEach((name, value) ->
+                        table.row(name, StoredMetrics.above(run.figures(), name) + ReportNumbers.of(value)));
         out.println(table);
     }
 
@@ -81,15 +126,34 @@ public final class SessionReport {
                     String.valueOf(run.seed()),
                     outcome(run) + (ResourceNoise.showsInterference(run.figures()) ? ", invalid timings" : ""),
                     format(run.figures().get(RunFigures.OPERATIONS_PER_SECOND)),
-                    format(run.figures().get(RunFigures.LATENCY_P50)),
-                    format(run.figures().get(RunFigures.LATENCY_P99)),
+                    format(run, RunFigures.LATENCY_P50),
+                    format(run, RunFigures.LATENCY_P99),
                     format(run.cpuSeconds()),
                     run.fingerprint() == null ? "" : run.fingerprint());
         }
         return table.toString();
     }
 
-    private static String outcome(RunRow run) {
+    private RunThresholds thresholdsOf(RunRow run) {
+        return thresholds.getOrDefault(run.run(), RunThresholds.UNKNOWN);
+    }
+
+    private String outcome(RunRow run) {
+        RunThresholds bounds = thresholdsOf(run);
+        String checks = checks(run);
+        if (!run.held() || bounds.text().isEmpty() || bounds.tone() == Tone.GOOD) {
+            return checks;
+        }
+        return (checks.equals("passed") ? "checks passed" : checks)
+                + (bounds.tone() == Tone.BAD ? ", " : ", thresholds ")
+                + bounds.text();
+    }
+
+    private static String format(RunRow run, String metric) {
+        return StoredMetrics.above(run.figures(), metric) + format(run.figures().get(metric));
+    }
+
+    private static String checks(RunRow run) {
         if (!run.held()) {
             return "failed";
         }

@@ -5,6 +5,7 @@ import dev.lockstep.history.Trend;
 import dev.lockstep.history.TrendAlert;
 import dev.lockstep.history.TrendPoint;
 import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Metric;
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -51,7 +52,9 @@ public final class TrendReport {
         out.println();
     }
 
-    String title() {
+    /** Returns the scenario, its parameters and its clock. */
+    @Internal
+    public String title() {
         String parameters = SessionReport.parameters(trend.parameters());
         return trend.scenario()
                 + (parameters.isEmpty() ? "" : "   " + parameters)

@@ -10,21 +10,18 @@ import dev.lockstep.history.RunRow;
 import dev.lockstep.history.SessionList;
 import dev.lockstep.history.SessionRow;
 import dev.lockstep.history.StoredRunResult;
-import dev.lockstep.metric.MetricLabel;
-import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.node.RecordClass;
 import dev.lockstep.page.Page;
 import dev.lockstep.protocol.AdministrativeAction;
 import dev.lockstep.recording.HistoryFiles;
 import dev.lockstep.report.RealPage;
 import dev.lockstep.report.RunPage;
+import dev.lockstep.report.StoredMetrics;
+import dev.lockstep.report.StoredRunPage;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.scenario.ScenarioTree;
-import dev.lockstep.store.CommandForm;
-import dev.lockstep.store.ShellWords;
 import dev.lockstep.threshold.Thresholds;
 import java.lang.reflect.RecordComponent;
 import java.time.Duration;
@@ -56,7 +53,7 @@ final class HistoryView {
     /** Returns the most recent sessions. */
     SessionList sessions() {
         return files == null
-                ? new SessionList(List.of(), List.of())
+                ? new SessionList(List.of())
                 : withStore(store -> store.list(store.sessions(HistoryFilter.ALL, MAX_SESSIONS)));
     }
 
@@ -69,10 +66,14 @@ final class HistoryView {
             SessionRow session = store.session(id);
             Map<String, Object> response = new LinkedHashMap<>();
             response.put("session", session);
-            response.put("invalidTimings", store.list(List.of(session)).invalidTimings());
+            SessionList list = store.list(List.of(session));
+            response.put("verdict", list.verdictOf(session));
+            response.put("invalidTimings", list.invalidTimings());
             response.put("settings", store.settings(session, MAX_SETTINGS));
-            response.put(
-                    "runs", setting == null ? store.runs(session, MAX_RUNS) : store.runs(session, setting, MAX_RUNS));
+            List<RunRow> runs =
+                    setting == null ? store.runs(session, MAX_RUNS) : store.runs(session, setting, MAX_RUNS);
+            response.put("runs", runs);
+            response.put("thresholds", store.thresholds(session, runs));
             return response;
         });
     }
@@ -85,18 +86,11 @@ final class HistoryView {
         response.put("succeededPerSecond", stored.result().path("succeededPerSecond"));
         response.put("latency", stored.result().path("latency"));
         response.put("scenario", stored.scenario());
-        response.put("labels", labels(stored));
+        response.put("labels", StoredMetrics.labels(stored));
+        response.put("headlines", StoredMetrics.headlines(stored));
+        response.put("values", StoredMetrics.values(stored));
+        response.put("thresholds", stored.thresholds());
         return response;
-    }
-
-    private static Map<String, String> labels(StoredRunResult stored) {
-        MetricRegistry metrics = MetricRegistry.ofStored(stored.scenario());
-        Map<String, String> labels = new LinkedHashMap<>();
-        stored.run()
-                .figures()
-                .keySet()
-                .forEach(name -> labels.put(name, MetricLabel.of(metrics, name).title()));
-        return labels;
     }
 
     /** Returns the report page for a simulated or real-thread run. */
@@ -104,23 +98,17 @@ final class HistoryView {
         StoredRunResult stored = stored(id);
         RunRow run = stored.run();
         try {
-            Scenario scenario = ScenarioTree.ofStored(stored.scenario()).bind();
-            SessionRow session = withStore(store -> store.session(id.substring(0, id.lastIndexOf('/'))));
-            if (run.clock().equals("virtual")) {
-                boolean isOnlyRun = session.kind().equals("run") && session.runs() == 1;
-                String command = isOnlyRun
-                        ? "lockstep " + session.command()
-                        : ShellWords.join(List.of(
-                                "lockstep",
-                                "run",
-                                CommandForm.operand(run.scenario()),
-                                "--seed",
-                                String.valueOf(run.seed())));
-                return RunPage.of(
-                        scenario, bind(stored.result(), RunResult.class, scenario), Thresholds.none(), command);
-            }
-            return RealPage.ofStored(
-                    scenario, bind(stored.result(), RealResult.class, scenario), "lockstep " + session.command());
+            SessionList list =
+                    withStore(store -> store.list(List.of(store.session(id.substring(0, id.lastIndexOf('/'))))));
+            SessionRow session = list.sessions().get(0);
+            return StoredRunPage.of(
+                    stored,
+                    session,
+                    list.verdictOf(session),
+                    scenario -> run.clock().equals("virtual")
+                            ? RunPage.of(
+                                    scenario, bind(stored.result(), RunResult.class, scenario), Thresholds.none(), "")
+                            : RealPage.ofStored(scenario, bind(stored.result(), RealResult.class, scenario), ""));
         } catch (IllegalArgumentException e) {
             throw new HttpStatusException(
                     NOT_FOUND, "run=" + id + " cannot be shown by this version: " + e.getMessage());

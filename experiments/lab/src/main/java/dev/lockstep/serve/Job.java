@@ -6,7 +6,10 @@ import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.execution.HeapWatch;
 import dev.lockstep.hosting.UnsupportedGuestException;
 import dev.lockstep.recording.Recorder;
+import dev.lockstep.report.Outcome;
+import dev.lockstep.report.RunDetails;
 import dev.lockstep.report.RunReport;
+import dev.lockstep.report.RunSummary;
 import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.ProgressListener;
@@ -174,6 +177,9 @@ final class Job implements ProgressListener {
         }
         thresholds.add(result, windows, "seed " + seed);
         recorder.add(scenario, parameters, result);
+        recorder.thresholds(thresholds.latest());
+        Outcome outcome = new RunSummary(scenario, result, RunDetails.NONE).alone(thresholds);
+        recorder.concluded(outcome.status().name(), outcome.findings());
         boolean isGood = result.held() && thresholds.areKept();
         recorder.ended(isGood ? 0 : 1, result.fingerprint());
         return Ending.of(isGood ? State.HELD : State.FAILED, result, List.of());

@@ -83,12 +83,19 @@ final class Jobs implements AutoCloseable {
         words.addAll(plugInArguments);
         SessionPlan plan = new SessionPlan("run", words, job.scenario().name(), 1);
         job.run(
-                history == null ? Recorder.none() : Recorder.begin(history, plan, warnings),
+                history == null
+                        ? Recorder.none()
+                        : Recorder.begin(history, plan, warnings).loading(plugIns()),
                 alert -> alerts.raise(job.view(Integer.MAX_VALUE), alert));
         Job.View view = job.view(Integer.MAX_VALUE);
         if (view.state() == Job.State.FAILED) {
             alerts.raise(view);
         }
+    }
+
+    /** Returns the values of the options in {@link #plugInArguments}. */
+    private List<String> plugIns() {
+        return plugInArguments.stream().filter(word -> !word.equals("--with")).toList();
     }
 
     /** Returns the job with the given id, if it is still retained. */

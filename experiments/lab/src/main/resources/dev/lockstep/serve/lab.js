@@ -59,22 +59,22 @@ function facts(values) {
     h("div", {}, h("dt", {}, name), h("dd", {}, value))));
 }
 
-function outcome(session) {
-  if (session.state === "running") return h("span", {}, "in progress");
-  if (session.exitCode === 0 && session.undecided > 0) return h("span", {class: "warning"}, session.undecided + " undecided");
-  if (session.exitCode === 0) return h("span", {class: "good"}, "passed");
-  if (session.exitCode === 130) return h("span", {class: "warning"}, "interrupted");
-  if (session.failed > 0) return h("span", {class: "bad"}, session.failed + " failed");
-  if (session.exitCode === 1) return h("span", {class: "bad"}, "not passed");
-  return h("span", {class: "warning"}, session.exitCode == null ? session.state : "exit code " + session.exitCode);
-}
+const toned = ({text, tone}) => h("span", {class: tone.toLowerCase()}, text);
+const above = (isBound, text) => isBound && text ? "above " + text : text;
 
 function withTimings(verdict, areInvalid) {
   return areInvalid ? h("span", {}, verdict, ", ", h("span", {class: "warning"}, "invalid timings")) : verdict;
 }
 
-function runOutcome(run) {
-  return withTimings(runVerdict(run), run.figures["resources.invalid_timings"] > 0);
+function runOutcome(run, thresholds) {
+  return withTimings(withThresholds(run, thresholds), run.figures["resources.invalid_timings"] > 0);
+}
+
+function withThresholds(run, {text, tone}) {
+  const checks = runVerdict(run);
+  if (!run.held || text === "" || tone === "GOOD") return checks;
+  const passed = checks.className === "good";
+  return h("span", {}, passed ? "checks passed" : checks, ", ", toned({text: tone === "BAD" ? text : "thresholds " + text, tone}));
 }
 
 function runVerdict(run) {
@@ -156,7 +156,7 @@ function charts(container) {
 // ---- pages
 
 async function runs() {
-  const [{sessions, invalidTimings}, {alerts}] = await Promise.all([ask("/api/sessions"), ask("/api/alerts")]);
+  const [{sessions, invalidTimings, lowerBounds, verdicts}, {alerts}] = await Promise.all([ask("/api/sessions"), ask("/api/alerts")]);
   const kinds = [...new Set(sessions.map(session => session.kind))].sort();
   const list = h("div", {});
   const text = h("input", {type: "search", id: "text", oninput: () => draw()});
@@ -165,7 +165,7 @@ async function runs() {
   function draw() {
     const wanted = text.value.toLowerCase();
     const found = sessions.filter(session => (!kind.value || session.kind === kind.value)
-      && (!failed.value || session.exitCode !== 0)
+      && (!failed.value || verdicts[session.session].tone !== "GOOD")
       && (session.subject + " " + session.command + " " + session.session).toLowerCase().includes(wanted));
     list.replaceChildren(found.length === 0
       ? h("p", {}, sessions.length === 0 ? ["No runs yet. ", link("#/start", "Start one here"), " or from the command line."] : "No runs match the filter.")
@@ -174,8 +174,8 @@ async function runs() {
         found.map(session => [
           session.runs === 1 ? choice("s:" + session.session, session.subject + " of " + minute(session.startedAt)) : "",
           link(sessionLink(session.session), session.subject), session.kind, minute(session.startedAt),
-          number(session.runs), withTimings(outcome(session), invalidTimings.includes(session.session)),
-          number(session.operationsPerSecond), number(session.latencyP99Millis), session.commit])));
+          number(session.runs), withTimings(toned(verdicts[session.session]), invalidTimings.includes(session.session)),
+          number(session.operationsPerSecond), above(lowerBounds.includes(session.session), number(session.latencyP99Millis)), session.commit])));
   }
   draw();
   return [h("h1", {}, "Runs"),
@@ -190,24 +190,30 @@ const figureColumns = [{name: "op/s", figure: true}, {name: "p50 (ms)", figure: 
   {name: "availability (%)", figure: true}];
 // rounded down, so that a run with an unserved request never shows 100 %
 const percent = fraction => typeof fraction === "number" ? (Math.floor(fraction * 1e4 + 1e-9) / 100).toFixed(2) : number(fraction);
-const figureCells = figures => [...[figures.operationsPerSecond, figures.latencyP50Millis, figures.latencyP99Millis].map(value => number(value)),
+const figureCells = figures => [...["operationsPerSecond", "latencyP50Millis", "latencyP99Millis"].map(name =>
+  above(figures["lowerBound." + name] || (figures.lowerBounds || []).includes(name), number(figures[name]))),
   percent(figures.availability)];
 const firstOf = (listed, all) => listed < all ? h("p", {}, "The first " + number(listed) + " of " + number(all) + " runs.") : null;
 
+function settingOutcome({failed, crossed}) {
+  const found = [failed > 0 && failed + " failed", crossed > 0 && crossed + " crossed a threshold"].filter(Boolean);
+  return found.length === 0 ? "no check failed" : h("span", {class: "bad"}, found.join(", "));
+}
+
 function settingsOf(one, settings) {
   const varies = name => settings.some(row => row.parameters[name] !== settings[0].parameters[name]);
-  return [table([{name: "setting"}, {name: "runs", figure: true, optional: true}, {name: "checks"}, ...figureColumns],
+  return [table([{name: "setting"}, {name: "runs", figure: true, optional: true}, {name: "outcome"}, ...figureColumns],
     settings.map(row => [link(sessionLink(one.session) + "/" + row.scenarioHash, setting(row, varies) || row.scenario), number(row.runs),
-      row.failed === 0 ? h("span", {}, "none failed") : h("span", {class: "bad"}, row.failed + " failed"), ...figureCells(row)])),
+      settingOutcome(row), ...figureCells(row)])),
     h("p", {}, "Means over the runs in which no check failed. Select a setting to see its runs."),
     firstOf(settings.reduce((sum, row) => sum + row.runs, 0), one.runs)];
 }
 
-function runsOf(all) {
-  return table([{name: ""}, {name: "run"}, {name: "seed", figure: true}, {name: "checks"}, ...figureColumns],
+function runsOf(all, thresholds) {
+  return table([{name: ""}, {name: "run"}, {name: "seed", figure: true}, {name: "outcome"}, ...figureColumns],
     all.map(run => [choice("r:" + run.run, run.scenario + " " + setting(run) + " seed " + run.seed),
       link(reportLink(run.run), run.clock === "virtual" ? "report" : "report (real)"), String(run.seed),
-      runOutcome(run), ...figureCells(run.figures)]));
+      runOutcome(run, thresholds[run.run]), ...figureCells(run.figures)]));
 }
 
 async function session(id, hash) {
@@ -215,12 +221,14 @@ async function session(id, hash) {
   const one = answer.session;
   const wanted = answer.settings.find(row => row.scenarioHash === hash);
   return [h("h1", {}, one.subject),
-    facts({outcome: withTimings(outcome(one), answer.invalidTimings.length > 0),
+    facts({outcome: withTimings(toned(answer.verdict), answer.invalidTimings.length > 0),
       command: one.kind, runs: number(one.runs), "started, UTC": minute(one.startedAt)}),
+    answer.verdict.findings.length === 0 ? null : h("pre", {tabindex: 0}, answer.verdict.findings.join("\n")),
+    h("p", {}, "Started with this command. Its files may have changed since; the report of a run has the command that repeats it."),
     h("pre", {class: "sh", tabindex: 0}, "lockstep " + one.command),
     h("p", {class: "note"}, one.host + ", " + one.system + ", Java " + one.jvm + ", lockstep " + one.lockstepVersion),
     wanted ? [h("h2", {}, setting(wanted) || wanted.scenario), h("p", {}, link(sessionLink(id), "All settings"))] : null,
-    !wanted && answer.settings.length > 1 ? settingsOf(one, answer.settings) : [runsOf(answer.runs), firstOf(answer.runs.length, (wanted || one).runs)]];
+    !wanted && answer.settings.length > 1 ? settingsOf(one, answer.settings) : [runsOf(answer.runs, answer.thresholds), firstOf(answer.runs.length, (wanted || one).runs)]];
 }
 
 async function resolved(key) {
@@ -239,7 +247,8 @@ function leaves(node, path = "", into = {}) {
 async function compare(first, second) {
   const sides = [await resolved(first), await resolved(second)];
   const names = ["A", "B"];
-  const figures = [...new Set(sides.flatMap(side => Object.keys(side.run.figures)))];
+  const figures = [...new Set(sides.flatMap(side => Object.keys(side.values)))];
+  const headlines = [...new Set(sides.flatMap(side => side.headlines))];
   const labels = Object.assign({}, ...sides.map(side => side.labels));
   const fields = sides.map(side => leaves(side.scenario));
   const different = [...new Set(fields.flatMap(Object.keys))].filter(name => fields[0][name] !== fields[1][name] && name !== "description");
@@ -248,6 +257,12 @@ async function compare(first, second) {
     if (a === 0) return "was 0";
     return b / a >= 10 ? number(b / a, 0) + " times" : (b > a ? "+" : "") + number(100 * (b - a) / Math.abs(a), 1) + " %";
   };
+  const metrics = shown => table([{name: "metric"}, {name: "A", figure: true}, {name: "B", figure: true}, {name: "change", figure: true}],
+    shown.map(name => [labels[name], ...sides.map(side => side.values[name] ?? "not measured"),
+      sides.some(side => side.run.figures["lowerBound." + name]) ? "unknown"
+        : sides[0].values[name] === sides[1].values[name] ? "" : change(...sides.map(side => side.run.figures[name]))]));
+  const [a, b] = sides.map(side => side.run);
+  const isRedefined = a.protocol === b.protocol && a.figures.metricsRevision !== b.figures.metricsRevision;
   const plots = h("div", {});
   requestAnimationFrame(() => {
     const drawn = charts(plots);
@@ -265,13 +280,13 @@ async function compare(first, second) {
   return [h("h1", {}, "Two runs"),
     sides.map((side, index) => h("p", {}, h("strong", {}, names[index] + "  "),
       link(reportLink(side.run.run), side.run.scenario), ", seed " + side.run.seed + ", " + minute(side.run.finishedAt) + ", ",
-      runOutcome(side.run))),
+      runOutcome(side.run, side.thresholds))),
+    isRedefined ? h("p", {class: "verdict warning"}, "Some metrics were redefined between these runs, so a change may not be the system's.") : null,
+    headlines.length === 0 ? null : metrics(headlines),
     plots, h("h2", {}, "Scenario differences"),
     different.length === 0 ? h("p", {}, "The scenarios are the same.")
       : table([{name: "field"}, {name: "A"}, {name: "B"}], different.slice(0, 100).map(name => [name, fields[0][name] || "", fields[1][name] || ""])),
-    h("h2", {}, "Metrics"),
-    table([{name: "metric"}, {name: "A", figure: true}, {name: "B", figure: true}, {name: "change", figure: true}],
-      figures.map(name => { const [a, b] = sides.map(side => side.run.figures[name]); return [labels[name], number(a, 4), number(b, 4), change(a, b)]; }))];
+    h("details", {class: "group"}, h("summary", {}, "All metrics"), metrics(figures))];
 }
 
 async function start(wanted) {

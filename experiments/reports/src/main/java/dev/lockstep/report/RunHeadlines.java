@@ -110,7 +110,7 @@ final class RunHeadlines {
         return items.isEmpty() ? List.of() : List.of(new Headlines(items));
     }
 
-    private static String percent(double fraction) {
+    static String percent(double fraction) {
         return RunSentences.percent(fraction, DIGITS);
     }
 

@@ -5,8 +5,11 @@ import dev.lockstep.runlog.RunLog;
 import dev.lockstep.sweep.CellColumns;
 import dev.lockstep.sweep.SweepPlan;
 import dev.lockstep.sweep.SweepResult;
+import dev.lockstep.sweep.SweepRun;
 import dev.lockstep.sweep.SweepSink;
+import dev.lockstep.threshold.RunThreshold;
 import java.util.List;
+import java.util.Optional;
 
 /** What a study makes of a grid of runs. It is notified of each run. */
 @Internal
@@ -24,6 +27,11 @@ public interface SweepOutput extends SweepSink {
      * @param log has all runs, for the marks of rows
      */
     Outcome outcome(SweepResult result, double wallSeconds, RunLog log);
+
+    /** Returns the thresholds of the run that completed last, if they are the output's own instead of the sweep's. */
+    default Optional<List<RunThreshold>> thresholdsOf(SweepRun run) {
+        return Optional.empty();
+    }
 
     /** Returns the metrics whose range over equally good fits is reported. */
     default List<String> metrics(SweepResult result) {

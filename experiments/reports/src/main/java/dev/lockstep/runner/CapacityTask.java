@@ -16,6 +16,7 @@ import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.FitCells;
 import dev.lockstep.sweep.FitRange;
 import dev.lockstep.sweep.SweepPlan;
+import dev.lockstep.sweep.SweepSink;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
@@ -75,14 +76,15 @@ public final class CapacityTask implements StudyTask {
         best = entry.expendable(() -> searches.run(
                 workers,
                 listener,
-                cell -> log.within(cell, grid.cells().size() == 1 ? "" : "cell-" + cell.index(), entry.recorder())));
+                cell -> log.within(
+                        cell, grid.cells().size() == 1 ? "" : "cell-" + cell.index(), recorder(cell, entry))));
         if (more > 0) {
             others = entry.expendable(() -> new CapacitySweep(fits.alternatives(), planner)
                     .withoutCurves()
                     .run(
                             workers,
                             listener,
-                            cell -> log.within(fits.reported(cell), "fit-" + cell.index(), entry.recorder())));
+                            cell -> log.within(fits.reported(cell), "fit-" + cell.index(), recorder(cell, entry))));
         }
         Outcome outcome =
                 new CapacityReport(grid, planner.apply(grid.cells().get(0).scenario()), best, log).outcome(others);
@@ -92,6 +94,10 @@ public final class CapacityTask implements StudyTask {
                         best.stream().map(this::range).toList())
                 .addTo(outcome);
         return outcome;
+    }
+
+    private SweepSink recorder(Cell cell, EntryPoint entry) {
+        return entry.recorder().evaluating(planner.apply(cell.scenario()).thresholds());
     }
 
     @Override

@@ -70,8 +70,10 @@ public final class TuningTask implements StudyTask {
 
     @Override
     public Outcome run(RunLog log, EntryPoint entry) {
-        Tuner search = new Tuner(
-                plan, source, workers, log.takeProgress(), setting -> sink(setting, entry.recorder()::completed));
+        SweepSink recorder =
+                entry.recorder().evaluating(Thresholds.parse(plan.bounds(), MetricRegistry.of(plan.scenario())));
+        Tuner search =
+                new Tuner(plan, source, workers, log.takeProgress(), setting -> sink(setting, recorder::completed));
         configuration.accept(search);
         tuner = search;
         if (isStopped) {

@@ -9,7 +9,10 @@ import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.history.HistoryFilter;
 import dev.lockstep.history.HistoryStore;
 import dev.lockstep.history.RunRow;
+import dev.lockstep.history.RunThresholds;
 import dev.lockstep.history.SessionRow;
+import dev.lockstep.history.SessionVerdict;
+import dev.lockstep.history.StoredRunResult;
 import dev.lockstep.report.SessionReport;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -45,17 +48,25 @@ public final class HistoryShowCommand extends Subcommand {
         OptionValues.requirePositive("--limit", limit);
         SessionRow row;
         List<RunRow> runs;
+        SessionVerdict verdict;
+        Map<String, RunThresholds> thresholds;
+        StoredRunResult only;
         try (HistoryStore store = session.openHistory()) {
             row = id == null ? newest(store) : store.session(id);
             runs = store.runs(row, limit);
+            verdict = store.list(List.of(row)).verdictOf(row);
+            thresholds = store.thresholds(row, runs);
+            only = row.runs() == 1 ? store.run(runs.get(0).run()).orElse(null) : null;
         }
         if (session.isJson()) {
             Map<String, Object> object = new LinkedHashMap<>();
             object.put("session", row);
             object.put("runs", runs);
+            object.put("verdict", verdict);
+            object.put("thresholds", thresholds);
             session.printJson(object);
         } else {
-            new SessionReport(row, runs).print(session.out());
+            new SessionReport(row, runs, verdict, thresholds, only).print(session.out());
         }
         return ExitCode.HELD;
     }

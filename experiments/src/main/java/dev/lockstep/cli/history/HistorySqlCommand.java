@@ -29,6 +29,8 @@ import picocli.CommandLine.Parameters;
             "             parameters, seed, fingerprint, stopped, held, violation, events,",
             "             simulated_seconds, wall_seconds, cpu_seconds, finished_at",
             "  figures    run, name, value: one row per metric and run",
+            "  thresholds run, threshold, met, outcome: one row per threshold and run; met is null if unknown",
+            "  verdicts   session, status, findings: the verdict that each command reported",
             "  results    run, result: the full result of each run as JSON",
             "  scenarios  scenario_hash, content: each scenario once, as JSON",
             "  documents  kind, name, saved_at, lockstep_version, content: named items such as baselines",

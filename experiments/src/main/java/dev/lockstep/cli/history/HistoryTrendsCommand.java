@@ -39,7 +39,7 @@ import picocli.CommandLine.Option;
             "  CHANGED   a metric without a better direction changed by more than 20%%",
             "  MISSING   20%% fewer runs report a metric; counts as WORSE",
             "",
-            "Alerts affect the exit code only with --fail-on."
+            "Alerts affect the exit code only with --fail-on, which exits with 2 if it has nothing to examine."
         })
 public final class HistoryTrendsCommand extends Subcommand {
 
@@ -95,6 +95,7 @@ public final class HistoryTrendsCommand extends Subcommand {
         HistoryFilter filter = new HistoryFilter(scenario, protocol, null, since, false);
         List<String> shown;
         List<Trend> trends;
+        boolean isComplete;
         try (HistoryStore store = session.openHistory()) {
             MetricRegistry metrics = store.metrics();
             measures = MetricConstants.select(measures, () -> metrics).names();
@@ -105,6 +106,7 @@ public final class HistoryTrendsCommand extends Subcommand {
                             .distinct()
                             .toList();
             trends = store.trends(filter, period, shown);
+            isComplete = store.isComplete();
         }
         if (session.isJson()) {
             session.printJson(Map.of("trends", trends));
@@ -114,7 +116,33 @@ public final class HistoryTrendsCommand extends Subcommand {
             trends.forEach(trend -> new TrendReport(trend, shown).print(session.out()));
         }
         session.writeReport(command -> TrendsPage.of(trends, shown, period, days, command));
-        return trends.stream().anyMatch(this::fails) ? ExitCode.FAILED : ExitCode.HELD;
+        return failOn.isEmpty() ? ExitCode.HELD : verdict(trends, shown, isComplete);
+    }
+
+    /** The absence of an alert is a pass only for the runs and metrics that were examined. */
+    private int verdict(List<Trend> trends, List<String> shown, boolean isComplete) {
+        if (trends.stream().anyMatch(this::fails)) {
+            return ExitCode.FAILED;
+        } else if (!isComplete) {
+            return ExitCode.noVerdict("some runs could not be imported", session);
+        } else if (trends.isEmpty()) {
+            return ExitCode.noVerdict("--fail-on has no run to examine", session);
+        } else if (failOn.stream().allMatch(rule -> rule == FailOn.OUTLIERS || rule == FailOn.ERRORS)) {
+            return ExitCode.HELD;
+        }
+        for (String name : measures.isEmpty() ? List.<String>of() : shown) {
+            if (trends.stream().noneMatch(trend -> trend.hasLatestValue(name))) {
+                return ExitCode.noVerdict("--measure " + name + " has no value in any latest period", session);
+            }
+        }
+        for (Trend trend : trends) {
+            List<String> uncompared = trend.uncompared(shown);
+            if (!uncompared.isEmpty()) {
+                session.warn("undecided: " + new TrendReport(trend, shown).title()
+                        + " has no comparable value in the previous period for " + String.join(", ", uncompared));
+            }
+        }
+        return ExitCode.HELD;
     }
 
     /** Returns whether a {@code --fail-on} rule matches an alert for the latest period. Earlier periods are ignored. */

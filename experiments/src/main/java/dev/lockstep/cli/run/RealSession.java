@@ -166,6 +166,7 @@ final class RealSession {
                 parameters,
                 comparison.virtual().result());
         recorder.add(onThreads, parameters, comparison.real());
+        recorder.thresholds(bounds.latest());
         Outcome outcome = renderer.outcome(RealCell.of(simulated, comparison, notes), bounds);
         outcome.summary().setUp(setUp);
         report(outcome, json(comparison, renderer));

@@ -12,6 +12,7 @@ import dev.lockstep.scenario.Violation;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.store.RunFile;
 import dev.lockstep.sweep.Redaction;
+import dev.lockstep.threshold.Thresholds;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -114,6 +115,11 @@ final class RunArtifacts {
         } else {
             recorder.add(run.scenario(), parameters, result);
         }
+    }
+
+    /** Records the thresholds of the run that was saved last. */
+    void saveThresholds(Thresholds thresholds) {
+        recorder.thresholds(thresholds.latest());
     }
 
     /** Returns the first run that failed a check, or else the latest run, or null before the first run. */

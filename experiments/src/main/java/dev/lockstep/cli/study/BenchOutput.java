@@ -20,9 +20,11 @@ import dev.lockstep.sweep.SweepExecution;
 import dev.lockstep.sweep.SweepPlan;
 import dev.lockstep.sweep.SweepResult;
 import dev.lockstep.sweep.SweepRun;
+import dev.lockstep.threshold.RunThreshold;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -65,6 +67,11 @@ final class BenchOutput implements SweepOutput {
         grades.completed(run);
         advice.completed(run);
         longRuns.completed(run);
+    }
+
+    @Override
+    public Optional<List<RunThreshold>> thresholdsOf(SweepRun run) {
+        return Optional.of(grades.latestCritical(run.cell().index()));
     }
 
     @Override

@@ -1,0 +1,210 @@
+package dev.lockstep.report;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.history.RunRow;
+import dev.lockstep.history.StoredRunResult;
+import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.node.RuntimeRevision;
+import dev.lockstep.recording.RunOrigin;
+import dev.lockstep.scenario.Catalog;
+import dev.lockstep.scenario.CatalogEntry;
+import dev.lockstep.scenario.ExperimentSession;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.store.CommandForm;
+import dev.lockstep.store.ShellWords;
+import dev.lockstep.threshold.RunThreshold;
+import dev.lockstep.threshold.Thresholds;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The command that repeats a stored run. It names no scenario file, which may have been edited, but sets each field in which the
+ * stored scenario differs from a built-in one. It is offered only if it gives the stored scenario.
+ *
+ * @param command null if there is none
+ * @param note why there is none, or what the command omits; may be empty
+ */
+record RepeatCommand(@Nullable String command, String note) {
+
+    private static final int MAX_LENGTH = 8_000;
+    private static final String OF_EXPERIMENT = "experiment.";
+    private static final Pattern PLAIN = Pattern.compile("\\w[\\w.-]*");
+    private static final Pattern FIELD = Pattern.compile("[A-Za-z]\\w*");
+
+    static RepeatCommand of(StoredRunResult stored) {
+        RunOrigin origin = stored.origin();
+        if (!stored.run().clock().equals("virtual")) {
+            return none("it ran in real time");
+        } else if (origin == null) {
+            return none("the release that recorded it did not store its runtime revision, plug-ins and thresholds");
+        } else if (stored.result().path("stopped").asText().equals("STOPPED")) {
+            return none("its experiment or search ended it early");
+        } else if (!origin.changedFiles().isEmpty()) {
+            return none("these files have changed since: " + String.join(", ", origin.changedFiles()));
+        }
+        try {
+            return of(stored, origin);
+        } catch (IllegalArgumentException e) {
+            return none("its scenario cannot be loaded"
+                    + (origin.plugIns().isEmpty() ? "" : " without --with " + String.join(" --with ", origin.plugIns()))
+                    + ": " + e.getMessage());
+        }
+    }
+
+    private static RepeatCommand none(String reason) {
+        return new RepeatCommand(null, "No command repeats this run, because " + reason + ".");
+    }
+
+    private static RepeatCommand byFile(StoredRunResult stored) {
+        return new RepeatCommand(
+                null,
+                "This scenario does not fit a command line. Save it in a file, and run that with the seed "
+                        + stored.run().seed() + ".");
+    }
+
+    /** Returns the scenario of a stored run, with its runtime revision if that is no longer the default. */
+    static Scenario scenarioOf(StoredRunResult stored) {
+        JsonNode fields = stored.scenario().deepCopy();
+        RunOrigin origin = stored.origin();
+        if (origin != null
+                && origin.runtimeRevision() != RuntimeRevision.LATEST
+                && fields instanceof ObjectNode object) {
+            object.put(ScenarioTree.REVISION, origin.runtimeRevision());
+        }
+        return ScenarioTree.ofStored(fields).bind();
+    }
+
+    private static RepeatCommand of(StoredRunResult stored, RunOrigin origin) {
+        Scenario scenario = scenarioOf(stored);
+        List<String> words = select(stored.run(), origin, fieldsOf(scenario)).orElse(null);
+        if (words == null) {
+            return origin.isOfExperiment() ? none("its experiment has changed") : byFile(stored);
+        }
+        words.addAll(List.of("--seed", String.valueOf(stored.run().seed())));
+        origin.measures().forEach(constant -> words.addAll(List.of("--measure", constant)));
+        List<String> omitted = new ArrayList<>();
+        for (RunThreshold one : stored.thresholds().outcomes()) {
+            // a suite also has thresholds on metrics that only it measures
+            if (origin.measures().isEmpty()
+                    && !Thresholds.problems(List.of(one.threshold()), MetricRegistry.of(scenario))
+                            .isEmpty()) {
+                omitted.add(one.threshold());
+            } else {
+                words.addAll(List.of("--threshold", one.threshold()));
+            }
+        }
+        origin.plugIns().forEach(path -> words.addAll(List.of("--with", path)));
+        String command = ShellWords.join(words);
+        if (command.length() > MAX_LENGTH) {
+            return byFile(stored);
+        }
+        return new RepeatCommand(
+                command, omitted.isEmpty() ? "" : "This command cannot evaluate " + String.join(", ", omitted) + ".");
+    }
+
+    /** Returns the beginning of the command, which selects the scenario. */
+    private static Optional<List<String>> select(RunRow run, RunOrigin origin, JsonNode wanted) {
+        List<String> assigned = new ArrayList<>();
+        run.parameters().forEach((path, value) -> assigned.add(path + "=" + value));
+        Optional<CatalogEntry> named = Catalog.all().stream()
+                .filter(entry -> entry.name().equals(run.scenario()))
+                .findFirst();
+        if (origin.isOfExperiment()) {
+            return named.flatMap(entry -> select(entry, assigned, wanted));
+        }
+        return named.filter(RepeatCommand::runsOnlyItsScenario)
+                .flatMap(entry -> select(entry, assigned, wanted).or(() -> select(entry, List.of(), wanted)))
+                .or(() -> Catalog.ofProtocol(run.protocol())
+                        .filter(entry -> Catalog.named(entry.name()).isEmpty())
+                        .flatMap(entry -> select(entry, List.of(), wanted)));
+    }
+
+    private static boolean runsOnlyItsScenario(CatalogEntry entry) {
+        try {
+            return entry.getClass().getMethod("run", ExperimentSession.class).isDefault();
+        } catch (NoSuchMethodException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** Tries the shortest form first: single values, and then whole fields. */
+    private static Optional<List<String>> select(CatalogEntry entry, List<String> assigned, JsonNode wanted) {
+        return assignments(entry, assigned, wanted, true)
+                .or(() -> assignments(entry, assigned, wanted, false))
+                .map(assignments -> {
+                    List<String> words = new ArrayList<>(List.of("lockstep", "run", CommandForm.operand(entry.name())));
+                    assignments.forEach(assignment -> words.addAll(List.of("--set", assignment)));
+                    if (entry.trials() > 1) {
+                        words.addAll(List.of("--trials", "1"));
+                    }
+                    return words;
+                });
+    }
+
+    /** A default can follow another field, so the differences are added until there are none, or no new ones. */
+    private static Optional<List<String>> assignments(
+            CatalogEntry entry, List<String> assigned, JsonNode wanted, boolean isShort) {
+        Set<String> all = new LinkedHashSet<>(assigned);
+        List<String> missing = new ArrayList<>();
+        try {
+            do {
+                List<String> ofScenario = all.stream()
+                        .filter(one -> !one.startsWith(OF_EXPERIMENT))
+                        .toList();
+                JsonNode found = fieldsOf(
+                        ScenarioTree.of(entry.scenario()).with(ofScenario).bind());
+                missing.clear();
+                addDifferences("", found, wanted, isShort, missing);
+            } while (all.addAll(missing));
+        } catch (IllegalArgumentException rejected) {
+            return Optional.empty();
+        }
+        return missing.isEmpty() ? Optional.of(List.copyOf(all)) : Optional.empty();
+    }
+
+    private static void addDifferences(
+            String prefix, JsonNode found, JsonNode wanted, boolean isShort, List<String> into) {
+        Set<String> names = new LinkedHashSet<>(namesOf(wanted));
+        names.addAll(namesOf(found));
+        for (String name : names) {
+            JsonNode now = found.path(name);
+            JsonNode value = wanted.path(name);
+            if (now.equals(value)) {
+                continue;
+            }
+            boolean hasSameFields = value.isObject()
+                    && namesOf(value).containsAll(namesOf(now))
+                    && !now.isEmpty()
+                    && namesOf(value).stream().allMatch(FIELD.asMatchPredicate());
+            if (isShort && hasSameFields) {
+                addDifferences(prefix + name + ".", now, value, true, into);
+            } else {
+                boolean isPlain = isShort
+                        && value.isTextual()
+                        && PLAIN.matcher(value.textValue()).matches();
+                into.add(prefix + name + "="
+                        + (value.isMissingNode() ? "null" : isPlain ? value.textValue() : value.toString()));
+            }
+        }
+    }
+
+    private static List<String> namesOf(JsonNode node) {
+        return node.properties().stream().map(Map.Entry::getKey).toList();
+    }
+
+    /** Parses from text, because nodes of different integer types are not equal. The description affects no run. */
+    private static JsonNode fieldsOf(Scenario scenario) {
+        return ((ObjectNode)
+                        LockstepMapper.json().readTree(LockstepMapper.json().write(scenario)))
+                .without("description");
+    }
+}

@@ -1,0 +1,57 @@
+package dev.lockstep.report;
+
+import dev.lockstep.history.StoredRunResult;
+import dev.lockstep.measure.Availability;
+import dev.lockstep.metric.MetricLabel;
+import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.node.Internal;
+import dev.lockstep.recording.RunLine;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The metrics of a stored run, for comparing it with another. */
+@Internal
+public final class StoredMetrics {
+
+    private static final List<String> MARKS =
+            List.of(RunLine.METRICS_REVISION, RunLine.UNCHECKED, RunLine.UNDECIDED_CHECKS);
+
+    private StoredMetrics() {}
+
+    /** Returns the title of each metric, which suits its {@link #values}. */
+    public static Map<String, String> labels(StoredRunResult stored) {
+        MetricRegistry metrics = MetricRegistry.ofStored(stored.scenario());
+        Map<String, String> labels = new LinkedHashMap<>();
+        for (String name : stored.run().figures().keySet()) {
+            MetricLabel label = MetricLabel.of(metrics, name);
+            labels.put(name, name.equals(Availability.FRACTION) ? label.text() : label.title());
+        }
+        return labels;
+    }
+
+    /** Returns the names of the metrics to lead with, as a summary does. */
+    public static List<String> headlines(StoredRunResult stored) {
+        return RunHeadlines.names(
+                MetricRegistry.ofStored(stored.scenario()), values(stored).keySet());
+    }
+
+    /** Returns each value as text, rounded and marked like a summary's. The database's own marks are omitted. */
+    public static Map<String, String> values(StoredRunResult stored) {
+        Map<String, Double> all = stored.run().figures();
+        Map<String, String> values = new LinkedHashMap<>();
+        all.forEach((name, value) -> {
+            if (name.equals(Availability.FRACTION)) {
+                values.put(name, RunHeadlines.percent(value));
+            } else if (!name.startsWith(RunLine.LOWER_BOUND) && !MARKS.contains(name)) {
+                values.put(name, above(all, name) + RunHeadlines.number(value));
+            }
+        });
+        return values;
+    }
+
+    /** Returns the word that precedes a value which is only a lower bound, or else the empty string. */
+    static String above(Map<String, Double> metrics, String name) {
+        return metrics.containsKey(RunLine.LOWER_BOUND + name) ? ReportNumbers.ABOVE : "";
+    }
+}
