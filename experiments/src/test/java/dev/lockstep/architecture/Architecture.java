@@ -33,8 +33,15 @@ import org.jspecify.annotations.NullMarked;
 final class Architecture {
 
     /** The reports of the run database belong to the lab, but keep their released package, {@code report}. */
-    private static final List<String> LAB_REPORTS =
-            List.of("HistoryReport", "RowsTable", "SessionReport", "TrendReport", "TrendsPage");
+    private static final List<String> LAB_REPORTS = List.of(
+            "HistoryReport",
+            "RepeatCommand",
+            "RowsTable",
+            "SessionReport",
+            "StoredMetrics",
+            "StoredRunPage",
+            "TrendReport",
+            "TrendsPage");
 
     /** Rewriting, defining and reflecting on classes call each other, so they share a layer. */
     static final List<String> GUEST_LAYERS = List.of(

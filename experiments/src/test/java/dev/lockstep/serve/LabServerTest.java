@@ -297,6 +297,9 @@ class LabServerTest {
             assertThat(told.take())
                     .contains("raft-quorums, seed 1: latency.p99&lt;1us CROSSED", "[\"latency.p99<1us CROSSED");
             assertThat(get("/metrics").body()).contains("lockstep_alerts_total 1.0", "lockstep_runs_started_total 1.0");
+            assertThat(get("/report?run=" + ended.get("session").textValue() + "/0")
+                            .body())
+                    .contains("A THRESHOLD WAS CROSSED", "--threshold");
         } finally {
             hook.stop(0);
         }

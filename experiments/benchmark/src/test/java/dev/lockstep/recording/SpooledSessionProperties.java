@@ -43,18 +43,19 @@ class SpooledSessionProperties {
         byte[] damaged = text.replaceFirst("\\{\"run\":", "{\"runs\":").getBytes(StandardCharsets.UTF_8);
         assertThatThrownBy(() -> read(damaged))
                 .isInstanceOf(InvalidInputException.class)
-                .hasMessageContaining(", line 3: the line must be a session, scenario, run or end record");
+                .hasMessageContaining(
+                        ", line 3: the line must be a session, scenario, run, thresholds, verdict or end record");
     }
 
     @Example
     void aFileOfANewerVersionIsRefused() {
         String text = new String(WHOLE, StandardCharsets.UTF_8);
         byte[] newer =
-                text.replace("\"formatVersion\":1", "\"formatVersion\":2").getBytes(StandardCharsets.UTF_8);
+                text.replace("\"formatVersion\":2", "\"formatVersion\":3").getBytes(StandardCharsets.UTF_8);
         assertThatThrownBy(() -> read(newer))
                 .isInstanceOf(InvalidInputException.class)
-                .hasMessageContaining("formatVersion=2")
-                .hasMessageContaining("supports versions up to 1");
+                .hasMessageContaining("formatVersion=3")
+                .hasMessageContaining("supports versions up to 2");
     }
 
     private static byte[] sessionOfFiveRuns() {
