@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.cli.Lockstep;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.metric.Sent;
+import dev.lockstep.metric.Signal;
 import dev.lockstep.node.RuntimeRevision;
+import dev.lockstep.protocol.Metric;
 import dev.lockstep.recording.HistoryFiles;
 import dev.lockstep.recording.SpooledSession;
 import dev.lockstep.scenario.ScenarioTree;
@@ -42,6 +45,8 @@ class StoredRunShortcutsTest {
     private static final String CROSSED = "A THRESHOLD WAS CROSSED";
     private static final Pattern COMMAND = Pattern.compile("<pre[^>]*>\\s*lockstep ([^<]*)<");
     private static final Pattern WORD = Pattern.compile("'([^']*)'|\"([^\"]*)\"|(\\S+)");
+
+    static final Metric TRAFFIC = Signal.of(Sent.class).sum("traffic").lowerIsBetter();
 
     @TempDir
     private Path folder;
@@ -230,6 +235,13 @@ class StoredRunShortcutsTest {
 
         assertThat(report(newest() + "/0")).contains("--set runtimeRevision=9");
         assertThat(repeat(newest() + "/0")).isZero();
+    }
+
+    @Test
+    void aCommandMeasuresTheMetricOfItsThreshold() throws Exception {
+        record("run", scenario(Defect.NONE), "--measure", getClass().getName() + ".TRAFFIC", "--threshold=traffic<1");
+
+        assertThat(repeat(newest() + "/0")).isEqualTo(1);
     }
 
     @Test
