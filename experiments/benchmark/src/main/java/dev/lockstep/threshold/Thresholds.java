@@ -55,6 +55,8 @@ public final class Thresholds {
     /** The runs that were passed to {@link #prepare} and are not yet added. */
     private final Map<RunKey, WindowWatch> prepared = new ConcurrentHashMap<>();
 
+    private List<RunThreshold> latest = List.of();
+
     private record RunKey(Scenario scenario, long seed) {}
 
     private record Watched(RunResult result, WindowWatch watch) {}
@@ -163,6 +165,7 @@ public final class Thresholds {
     public void addSimulated(Scenario scenario, RunResult result, Map<String, Double> extraMetrics, String run) {
         WindowWatch watch = hasWindows() ? prepared.remove(new RunKey(scenario, result.seed())) : WindowWatch.NONE;
         if (!result.held()) {
+            latest = ofUnwatched(result);
             return;
         }
         boolean lacksInspections = boundsMemory() && MemoryMetrics.areSampled(result.lowerBounds());
@@ -170,6 +173,9 @@ public final class Thresholds {
         Watched whole = watch == null || !watch.hasEnded() || lacksInspections
                 ? repeat(scenario, result)
                 : new Watched(result, watch);
+        latest = thresholds.stream()
+                .map(one -> one.ofRun(one.boundsMemory() ? whole.result : result, extraMetrics, whole.watch))
+                .toList();
         for (Threshold threshold : thresholds) {
             threshold.add(threshold.boundsMemory() ? whole.result : result, extraMetrics, whole.watch, run);
         }
@@ -178,9 +184,24 @@ public final class Thresholds {
     /** Evaluates a run with both additional metrics and windows. */
     @Internal
     public void add(RunResult result, Map<String, Double> extraMetrics, WindowWatch watch, String run) {
+        latest = thresholds.stream()
+                .map(one -> one.ofRun(result, extraMetrics, watch))
+                .toList();
         if (result.held()) {
             thresholds.forEach(threshold -> threshold.add(result, extraMetrics, watch, run));
         }
+    }
+
+    /** Returns the outcomes in the run that was added last. */
+    @Internal
+    public List<RunThreshold> latest() {
+        return latest;
+    }
+
+    /** Returns the outcomes in a run without adding it. Those of windowed thresholds are unknown. */
+    @Internal
+    public List<RunThreshold> ofUnwatched(RunResult result) {
+        return thresholds.stream().map(one -> one.ofRun(result, Map.of(), null)).toList();
     }
 
     private Watched repeat(Scenario scenario, RunResult result) {
