@@ -120,20 +120,19 @@ class BaselineGateTest {
         assertThat(compare(ECHO).assertPassed().toString())
                 .contains("not in the baseline, so not compared: latencyP50Millis");
         Experiment both = ECHO.measure(Metrics.LATENCY_P50, Metrics.LATENCY_P99);
-        assertThat(compare(both.vary(DELAY, "1001us")).assertPassed().toString())
-                .contains("not compared: latencyP50Millis");
+        assertFails(compare(both.vary(DELAY, "1001us")), "NOT COMPARED", "not compared: latencyP50Millis");
         assertFails(compare(both.vary(DELAY, "2ms")), "REGRESSION", "WORSE in 1 of 1");
         assertRejected(ECHO.measure(Metrics.LATENCY_P50), "no value of latencyP50Millis");
     }
 
     @Test
-    void aRedefinedMetricFailsNothingUnlessNoOtherIsGated() throws IOException {
+    void aRedefinedMetricPassesOnlyInUnchangedRunsAndIfAnotherIsGated() throws IOException {
         save(ECHO);
         Files.writeString(
                 file(), Files.readString(file()).replaceFirst("(\"revisions\":[^}]*\"latencyP50Millis\":)", "$19"));
 
-        assertThat(compare(ECHO.vary(DELAY, "1001us")).assertPassed().toString())
-                .containsPattern("redefined .*latencyP50Millis");
+        assertThat(compare(ECHO).assertPassed().toString()).containsPattern("redefined .*latencyP50Millis");
+        assertFails(compare(ECHO.vary(DELAY, "1001us")), "NOT COMPARED", "latencyP50Millis", "save the baseline again");
         assertFails(compare(ECHO.vary(DELAY, "2ms")), "REGRESSION", "WORSE in 1 of 1");
         assertFails(compare(ECHO.measure(Metrics.LATENCY_P50)), "NOT COMPARED", "no gated metric is left");
     }

@@ -6,6 +6,8 @@ import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.metric.HeapProbing;
 import dev.lockstep.metric.WindowMetrics;
 import dev.lockstep.node.Internal;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.sweep.Arms;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -70,6 +72,15 @@ public record BaselineCase(
     boolean ranInRealTime() {
         return !runs.isEmpty()
                 && runs.stream().allMatch(run -> run.fingerprint().isEmpty());
+    }
+
+    /** Adds an arm that runs a scenario on the clock of this case, and with its probes. */
+    void addRerun(Arms arms, Scenario now) {
+        if (ranInRealTime()) {
+            arms.addReal(name, now, wasProbed());
+        } else {
+            arms.add(name, now);
+        }
     }
 
     /** Returns whether the runs had a leak check. A comparison must match that, because probes change other metrics. */

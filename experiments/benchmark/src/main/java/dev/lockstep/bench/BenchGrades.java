@@ -18,6 +18,9 @@ import java.util.Map;
 /** Grades the cases of a suite as their runs complete. A grade requires its own bounds and those of all lower grades. */
 public final class BenchGrades implements SweepSink {
 
+    /** The metric name for {@link ScalingGroup.Row#efficiency}. */
+    static final String EFFICIENCY = "scalingEfficiency";
+
     private final BenchSuite suite;
     private final List<Scenario> scenarios = new ArrayList<>();
     private final Map<String, Spawning> spawning;
@@ -148,9 +151,6 @@ public final class BenchGrades implements SweepSink {
 
     /** The smallest cluster of a scaling group, which is the reference for the others. */
     private static final class ScalingBase {
-
-        /** The metric name for {@link ScalingGroup.Row#efficiency}. */
-        static final String EFFICIENCY = "scalingEfficiency";
 
         private final int nodes;
         private double sum;

@@ -1,6 +1,7 @@
 package dev.lockstep.bench;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.io.Resources;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
@@ -8,8 +9,8 @@ import dev.lockstep.data.RelativeFiles;
 import dev.lockstep.data.SourceLines;
 import dev.lockstep.data.Suggestions;
 import dev.lockstep.data.TextFiles;
-import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.sweep.Arms;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -26,9 +27,11 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A list of uniquely named benchmark cases.
+ * A list of uniquely named benchmark cases. A selection of cases also keeps the smallest of a scaling group, if a selected one has
+ * a bound on {@code scalingEfficiency}.
  *
  * @param cases the cases in execution order, with the long-running cases last
  */
@@ -75,9 +78,25 @@ public record BenchSuite(List<BenchCase> cases) {
      * @throws InvalidInputException if the file is unreadable or invalid
      */
     public static BenchSuite read(String file) {
+        return read(file, null);
+    }
+
+    /** Like {@link #read(String)}, and also looks for the files of the scenarios in a project's directory. */
+    static BenchSuite read(String file, @Nullable Path project) {
         String text = TextFiles.read("suite", file);
         try {
             JsonNode tree = LockstepMapper.yaml().readTree(text);
+            for (JsonNode one : tree.path("cases")) {
+                if (project != null
+                        && one instanceof ObjectNode fields
+                        && one.path("scenario").isObject()) {
+                    ScenarioTree scenario = ScenarioTree.of(one.path("scenario"));
+                    fields.set(
+                            "scenario",
+                            scenario.readFrom(project.resolve(Path.of(file).getFileName()))
+                                    .toSelfContainedJson());
+                }
+            }
             RelativeFiles.resolve(tree, Path.of(file));
             return LockstepMapper.yaml().bind(tree, BenchSuite.class);
         } catch (InvalidInputException e) {
@@ -142,14 +161,9 @@ public record BenchSuite(List<BenchCase> cases) {
      * @throws InvalidInputException for the first invalid case
      */
     public Arms arms() {
-        return arms(RuntimeRevision.LATEST);
-    }
-
-    /** Like {@link #arms()}, as in the release whose latest runtime revision is given. */
-    Arms arms(int release) {
         Arms arms = new Arms();
         for (BenchCase one : cases) {
-            Scenario scenario = one.bind(release);
+            Scenario scenario = one.bind();
             if (one.isAlone()) {
                 arms.addAlone(one.name(), scenario);
             } else if (one.runsInRealTime()) {
@@ -217,8 +231,24 @@ public record BenchSuite(List<BenchCase> cases) {
                 throw new InvalidInputException("--" + field + " " + Suggestions.unknown(name, known));
             }
         }
-        return new BenchSuite(cases.stream()
+        List<BenchCase> selected = cases.stream()
                 .filter(one -> requested.contains(value.apply(one)))
+                .toList();
+        // without its reference, a case would be compared with itself, and have an efficiency of 1
+        List<BenchCase> references = selected.stream()
+                .filter(BenchCase::boundsEfficiency)
+                .map(this::referenceOf)
+                .toList();
+        return new BenchSuite(cases.stream()
+                .filter(one -> selected.contains(one) || references.contains(one))
                 .toList());
+    }
+
+    /** Returns the case of a scaling group that runs first. */
+    private BenchCase referenceOf(BenchCase member) {
+        return cases.stream()
+                .filter(one -> Objects.equals(one.scaling(), member.scaling()))
+                .findFirst()
+                .orElseThrow();
     }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.bench;
 
+import dev.lockstep.node.Internal;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -34,9 +35,16 @@ public record CaseComparison(
     }
 
     /**
-     * Returns whether the case has regressed: a check newly fails, a metric is worse or missing, or a run is missing.
+     * Returns whether the case fails the comparison: a check newly fails, a metric is worse or missing, a run is missing, or a
+     * metric of a changed run cannot be compared.
      */
     public boolean isRegression() {
+        return isWorse() || notes.stream().anyMatch(note -> note.kind() == MetricNote.Kind.NOT_COMPARED);
+    }
+
+    /** Like {@link #isRegression}, without the metrics that cannot be compared. */
+    @Internal
+    public boolean isWorse() {
         return newlyFailed > 0
                 || changes.stream().anyMatch(Change::isWorse)
                 || missingRuns > 0

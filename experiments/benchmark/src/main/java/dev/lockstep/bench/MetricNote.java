@@ -31,7 +31,12 @@ public record MetricNote(String measure, Kind kind, int before, int now) {
         /** Other processes interfered with a real run on either side, so a change of this timing is inconclusive. */
         INTERFERENCE,
         /** Some values are only lower bounds. The note counts the other seeds; fewer than in the baseline are a regression. */
-        LOWER_BOUND
+        LOWER_BOUND,
+        /**
+         * A run has changed, and its value cannot be compared: the baseline lacks it or has another definition, or it is only a
+         * lower bound. This could hide a regression, so it fails the case.
+         */
+        NOT_COMPARED
     }
 
     /** Returns whether seeds have lost their value, or now have only a lower bound of it. */

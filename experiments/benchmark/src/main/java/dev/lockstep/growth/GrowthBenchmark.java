@@ -25,7 +25,7 @@ public final class GrowthBenchmark {
     private final Function<Condition, GrowthPlan> plans;
     private final Duration budget;
     private final BiFunction<Scenario, Duration, Usage> meter;
-    private final Map<LinkOrdering, GrowthRow> calmRows = new EnumMap<>(LinkOrdering.class);
+    private final Map<LinkOrdering, Measurement> calmRows = new EnumMap<>(LinkOrdering.class);
 
     GrowthBenchmark(
             Function<Condition, GrowthPlan> plans, Duration budget, BiFunction<Scenario, Duration, Usage> meter) {
@@ -58,15 +58,22 @@ public final class GrowthBenchmark {
         if (condition.isPair()) {
             return pair(condition, links);
         }
-        GrowthRow calm = calmRows.computeIfAbsent(links, unseen -> confirmed(Condition.CALM, links, Map.of()));
-        return condition == Condition.CALM ? calm : confirmed(condition, links, calm.runs());
+        Measurement calm = calmRows.computeIfAbsent(links, unseen -> confirmed(Condition.CALM, links, Map.of()));
+        if (condition == Condition.CALM) {
+            return calm.row();
+        }
+        Measurement measurement = confirmed(condition, links, calm.runs);
+        // The calm row may not have been selected, and then nothing else would report its failures.
+        calm.failures.forEach(failure -> measurement.failures.add("without faults, " + failure));
+        measurement.errorsOfChecks += calm.errorsOfChecks;
+        return measurement.row();
     }
 
-    private GrowthRow confirmed(Condition condition, LinkOrdering links, Map<Size, Usage> calm) {
+    private Measurement confirmed(Condition condition, LinkOrdering links, Map<Size, Usage> calm) {
         Measurement measurement = new Measurement(condition, links, calm);
         // The largest run goes first, because it warms up the JIT compiler for the others.
         condition.sizes().forEach(measurement::run);
-        return measurement.confirmedRow();
+        return measurement.confirm();
     }
 
     private GrowthRow pair(Condition condition, LinkOrdering links) {
@@ -82,7 +89,7 @@ public final class GrowthBenchmark {
             // The base run takes milliseconds, so one disturbance in it could hide a cliff.
             measurement.run(Size.BASE);
         }
-        return measurement.confirmedRow();
+        return measurement.confirm().row();
     }
 
     /** The runs of one row so far. */
@@ -94,7 +101,7 @@ public final class GrowthBenchmark {
         private final Map<Size, Usage> calm;
         private final Map<Size, Usage> runs = new EnumMap<>(Size.class);
         private final List<String> problems = new ArrayList<>();
-        private int failures;
+        private final List<String> failures = new ArrayList<>();
         private int errorsOfChecks;
 
         Measurement(Condition condition, LinkOrdering links, Map<Size, Usage> calm) {
@@ -116,32 +123,30 @@ public final class GrowthBenchmark {
                 Scenario scenario = plan.scenario(under, links, size, reference == null ? 0 : reference.utilization());
                 results.merge(size, meter.apply(scenario, budget), Usage::best);
             } catch (CheckFailedException e) {
-                failures++;
                 errorsOfChecks += e.isErrorOfCheck ? 1 : 0;
-                problems.add(name + " failed a check: " + e.getMessage());
+                failures.add(name + " failed a check: " + e.getMessage());
             } catch (RunFailedException e) {
                 // A run wraps exceptions from its listener.
                 throw e.getCause() instanceof CancellationException stopped ? stopped : e;
             } catch (IllegalArgumentException e) {
                 problems.add(name + " cannot run: " + e.getMessage());
             } catch (OutOfMemoryError e) {
-                failures++;
-                problems.add(name + " ran out of heap");
+                failures.add(name + " ran out of heap");
             }
         }
 
         /**
-         * Returns the row, after repeating its largest run while it is flagged. Noise in the other runs cannot cause
+         * Repeats the largest run while the row is flagged. Noise in the other runs cannot cause
          * a flag, and a run that used its whole budget is long enough for noise to average out.
          */
-        GrowthRow confirmedRow() {
+        Measurement confirm() {
             Size largest = condition.largest();
             for (int attempt = 1;
                     attempt < ATTEMPTS && isComplete(largest) && row().grade() == GrowthRow.Grade.FLAGGED;
                     attempt++) {
                 run(largest);
             }
-            return row();
+            return this;
         }
 
         boolean isComplete(Size size) {
@@ -165,7 +170,8 @@ public final class GrowthBenchmark {
         }
 
         GrowthRow row() {
-            List<String> all = new ArrayList<>(problems);
+            List<String> all = new ArrayList<>(failures);
+            all.addAll(problems);
             runs.forEach((size, usage) -> {
                 if (!usage.isComplete()) {
                     all.add(size.label() + " exceeded its CPU budget at " + (int) (100 * usage.progress()) + " %");
@@ -190,7 +196,7 @@ public final class GrowthBenchmark {
                     runs,
                     calm.get(Size.FULL),
                     all,
-                    failures,
+                    failures.size(),
                     errorsOfChecks);
         }
     }

@@ -281,6 +281,21 @@ class MetricChangesTest {
                 .isEqualTo(isWorse);
     }
 
+    @Test
+    void aRedefinedResourceIsUncomparedBecauseRealRunsNeverRepeat() {
+        Metric metric = ResourceMetrics.find(ResourceValues.PREFIX + "live_heap_max_mib")
+                .orElseThrow();
+        BaselineRun before = withPayloads(ABSENT, metric, 10);
+        MetricChanges compared = new MetricChanges(
+                new BaselineCase("case", NullNode.instance, List.of(before), new TreeMap<>()),
+                List.of(new MetricChanges.Pair(before, withPayloads(0, metric, 900))),
+                METRICS,
+                0.05,
+                true);
+
+        assertThat(compared.uncompared()).containsExactly(new MetricNote(metric.name(), Kind.NOT_COMPARED, 1, 1));
+    }
+
     private static BaselineRun withPayloads(double payloads, Metric metric, double value) {
         SortedMap<String, Double> values =
                 new TreeMap<>(Map.of(ResourceValues.PAYLOADS, payloads, metric.name(), value));

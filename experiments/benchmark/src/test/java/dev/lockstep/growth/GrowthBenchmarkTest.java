@@ -50,6 +50,19 @@ class GrowthBenchmarkTest {
     }
 
     @Test
+    void aFailureOfACalmRunFailsTheRowThatReliesOnIt() {
+        GrowthRow row = row(Condition.PARTITIONED, run -> {
+            if (!run.isFaulty && !run.isFull()) {
+                throw new OutOfMemoryError();
+            }
+            return run;
+        });
+
+        assertThat(row.grade()).isEqualTo(Grade.FAILED);
+        assertThat(row.problems()).first().asString().startsWith("without faults, ");
+    }
+
+    @Test
     void aScanOfAllNodesIsFlagged() {
         assertFlags(Condition.CALM, run -> run.cpuTimes(run.nodes), Aspect.CPU_BY_NODES);
     }

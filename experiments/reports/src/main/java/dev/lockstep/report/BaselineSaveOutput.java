@@ -45,8 +45,19 @@ public record BaselineSaveOutput(
                     .ifPresent(saved -> outcome.summary()
                             .answer(List.of(BaselineReport.gateLine(
                                     saved.cases().stream().map(BaselineCase::gate))))
+                            .findings(lowerBounds(saved, result.plan()))
                             .commands(List.of(Wrapping.labelled("baseline", place))));
         }
         return outcome;
+    }
+
+    private static List<String> lowerBounds(Baseline saved, SweepPlan plan) {
+        List<String> names = saved.gatedLowerBounds(plan.metrics());
+        return names.isEmpty()
+                ? List.of()
+                : List.of(Wrapping.labelled(
+                        "bounds",
+                        "only lower bounds, with which a changed run cannot pass; add idle time at the end, or measure other metrics: "
+                                + BaselineReport.abbreviated(names)));
     }
 }

@@ -27,6 +27,12 @@ public record FileFormat(String name, int version) {
     /** Reads a file as if it were at another location, so that shards from several checkouts name the same classes. */
     @Internal
     public <T extends Record> T read(Path file, Path location, Class<T> type) {
+        return bind("file=" + file, readTree(file, location), type);
+    }
+
+    /** Like {@link #read(Path, Path, Class)}, without binding the content. */
+    @Internal
+    public JsonNode readTree(Path file, Path location) {
         String text = AtomicFiles.read(file);
         JsonNode tree;
         try {
@@ -38,7 +44,7 @@ public record FileFormat(String name, int version) {
         }
         requireKnown(file, tree);
         ProjectPaths.resolve(tree, location);
-        return bind("file=" + file, tree, type);
+        return tree;
     }
 
     /**

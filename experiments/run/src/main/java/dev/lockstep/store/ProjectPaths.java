@@ -44,12 +44,16 @@ public final class ProjectPaths {
     /** Returns the line of JSON that stores a record with scenarios in a directory. */
     public static String json(Record content, Path directory) {
         ObjectNode tree = (ObjectNode) LockstepMapper.json().toTree(content);
-        if (entries(tree).isEmpty()) {
-            return LockstepMapper.json().write(content) + "\n";
+        return entries(tree).isEmpty() ? LockstepMapper.json().write(content) + "\n" : json(tree, directory);
+    }
+
+    /** Like {@link #json(Record, Path)}, for a tree, which is modified. */
+    public static String json(ObjectNode tree, Path directory) {
+        if (!entries(tree).isEmpty()) {
+            Path project = project(tree, absolute(directory));
+            relativize(tree, project, project);
+            tree.put(PROJECT, relative(absolute(directory), project));
         }
-        Path project = project(tree, absolute(directory));
-        relativize(tree, project, project);
-        tree.put(PROJECT, relative(absolute(directory), project));
         return LockstepMapper.json().write(tree) + "\n";
     }
 

@@ -1,10 +1,9 @@
 package dev.lockstep.cli.study;
 
-import dev.lockstep.bench.Baseline;
+import dev.lockstep.bench.SavedBaseline;
 import dev.lockstep.cli.CommandLines;
 import dev.lockstep.cli.CommandSession;
 import dev.lockstep.data.InvalidInputException;
-import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.Suggestions;
 import dev.lockstep.history.Document;
 import dev.lockstep.history.HistoryStore;
@@ -12,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** The location of a baseline: a file, or a name in the run database. */
 sealed interface BaselineLocation {
@@ -45,10 +45,10 @@ sealed interface BaselineLocation {
      *
      * @throws InvalidInputException if it is missing, corrupted or from a newer version
      */
-    Baseline read();
+    SavedBaseline read();
 
     /** Saves a baseline, replacing any existing one. */
-    void save(Baseline baseline);
+    void save(SavedBaseline baseline);
 
     /**
      * Checks that a baseline can be saved, before any work is done.
@@ -60,16 +60,21 @@ sealed interface BaselineLocation {
     /** Returns the name or path, for messages. */
     String text();
 
+    /** Returns the file, or null in the run database. */
+    default @Nullable Path file() {
+        return null;
+    }
+
     /** A baseline stored in its own file. */
     record InFile(Path file) implements BaselineLocation {
 
         @Override
-        public Baseline read() {
-            return Baseline.read(file);
+        public SavedBaseline read() {
+            return SavedBaseline.read(file);
         }
 
         @Override
-        public void save(Baseline baseline) {
+        public void save(SavedBaseline baseline) {
             baseline.write(file);
         }
 
@@ -94,17 +99,17 @@ sealed interface BaselineLocation {
         static final String KIND = "baseline";
 
         @Override
-        public Baseline read() {
+        public SavedBaseline read() {
             try (HistoryStore store = session.openHistory()) {
                 Document document = store.find(KIND, name).orElseThrow(() -> unknown(store));
-                return Baseline.read("baseline=" + name, document.content());
+                return SavedBaseline.read("baseline=" + name, document.content());
             }
         }
 
         @Override
-        public void save(Baseline baseline) {
+        public void save(SavedBaseline baseline) {
             try (HistoryStore store = session.openHistory()) {
-                store.save(KIND, name, LockstepMapper.json().toTree(baseline));
+                store.save(KIND, name, baseline.toJson());
             }
         }
 

@@ -4,6 +4,7 @@ import dev.lockstep.bench.Baseline;
 import dev.lockstep.bench.BaselineRecorder;
 import dev.lockstep.bench.BenchSuite;
 import dev.lockstep.bench.GateChoice;
+import dev.lockstep.bench.SavedBaseline;
 import dev.lockstep.bench.Spawning;
 import dev.lockstep.cli.CommandEntryPoint;
 import dev.lockstep.cli.CommandSession.SharedOption;
@@ -67,7 +68,7 @@ public final class BaselineSaveCommand extends Subcommand {
         SweepOutput output = new BaselineSaveOutput(bench, recorder, place.text(), (result, summary) -> {
             Costs costs = repeat == 0 ? null : measureCosts(result.plan(), repeat, summary);
             Baseline baseline = choice.forSaving(GateOptions.MEASURE, recorder.baseline(costs));
-            place.save(baseline);
+            place.save(new SavedBaseline(baseline, selection.origin().orElse(null)));
             return Optional.of(baseline);
         });
         SweepTask task = new SweepTask(execution, output).named(selection.name());

@@ -1,11 +1,14 @@
 package dev.lockstep.cli.study;
 
 import dev.lockstep.bench.BenchSuite;
+import dev.lockstep.bench.SuiteOrigin;
 import dev.lockstep.cli.Workers;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.sweep.SweepExecution;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -79,6 +82,11 @@ final class SuiteSelection {
                 .ofProtocols(protocols)
                 .ofNames(names);
         return quick && names.isEmpty() ? chosen.withoutAlone() : chosen;
+    }
+
+    /** Returns what a baseline needs to read the suite again, if it is a file. */
+    Optional<SuiteOrigin> origin() {
+        return file == null ? Optional.empty() : SuiteOrigin.of(Path.of(file), categories, protocols, names);
     }
 
     /** Returns the arguments that rerun one case of this suite with the given overrides. */

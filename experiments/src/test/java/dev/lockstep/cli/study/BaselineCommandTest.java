@@ -65,7 +65,8 @@ class BaselineCommandTest {
         assertThat(same.out)
                 .containsPattern("quick-echo +unchanged")
                 .contains("1 of 1 cases have unchanged fingerprints; no case is worse");
-        // as if the default network had become slower
+        // as if the default network had become slower, in the stored copy that runs without the suite
+        Files.delete(Path.of(suite));
         String text = Files.readString(file);
         Files.writeString(
                 file,
@@ -211,13 +212,14 @@ class BaselineCommandTest {
     void whatCannotBeComparedIsToldInOneLine() throws IOException {
         Path file = folder.resolve("baseline.json");
         execute("baseline", "save", file.toString(), "--suite", suite, "--seeds", "1..2");
+        Files.delete(Path.of(suite));
         String text = Files.readString(file);
-        Files.writeString(file, text.replace("\"formatVersion\":5", "\"formatVersion\":99"));
+        Files.writeString(file, text.replace("\"formatVersion\":6", "\"formatVersion\":99"));
         assertMistake("has formatVersion=99, written by lockstep ", "baseline", "compare", file.toString());
         Files.writeString(file, text.replace("\"protocol\":\"echo\"", "\"protocol\":\"ehco\""));
         assertMistake("case quick-echo: protocol=ehco", "baseline", "compare", file.toString());
         Files.writeString(
-                file, text.replace("\"costs\":null,", "").replace("\"formatVersion\":5", "\"formatVersion\":1"));
+                file, text.replace("\"costs\":null,", "").replace("\"formatVersion\":6", "\"formatVersion\":1"));
         assertThat(execute("baseline", "compare", file.toString()).exitCode).isZero();
         assertMistake(
                 "has no CPU measurements to compare with", "baseline", "compare", file.toString(), "--repeat", "5");

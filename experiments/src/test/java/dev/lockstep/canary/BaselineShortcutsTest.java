@@ -1,0 +1,274 @@
+package dev.lockstep.canary;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.bench.Baseline;
+import dev.lockstep.bench.BaselineComparison;
+import dev.lockstep.bench.CaseComparison;
+import dev.lockstep.cli.Lockstep;
+import dev.lockstep.experiment.Experiment;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.sweep.Seeds;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A slower system does not pass through anything that a baseline or a suite stores, filters or cannot compare. */
+@Tag("slow")
+@Tag("canary")
+class BaselineShortcutsTest {
+
+    private static final String SCENARIO = "{name: one, protocol: canary, nodes: 3, clients: 2, duration: 2s,"
+            + " workload: {openLoop: {rate: 50, start: 0s}}, network: {topology: {mesh: {delay: 5ms}}}}";
+    private static final String PASSED = "no case is worse";
+
+    /** Only the latencies of a slower system are worse, so this gate depends on its first metric. */
+    private static final String[] GATE = {"--measure=latencyP50Millis", "--measure=availability"};
+
+    @TempDir
+    private Path directory;
+
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void anEditedSuiteRuns(boolean isInFile) throws IOException {
+        String baseline = isInFile ? baseline().toString() : "before";
+        writeSuite(oneCase("one", SCENARIO));
+        expect(0, "baseline", "save", baseline, "--suite=" + suite(), "--seeds=1");
+        assertThat(expect(0, "baseline", "compare", baseline))
+                .startsWith("suite " + suite() + " runs")
+                .contains(PASSED);
+
+        edit(suite(), text -> text.replace("5ms", "6ms"));
+        assertThat(expect(1, "baseline", "compare", baseline)).contains("REGRESSION", "was 5ms and is now 6ms");
+
+        edit(suite(), text -> text.replace("6ms", "4ms"));
+        assertThat(expect(0, "baseline", "compare", baseline)).contains(PASSED);
+    }
+
+    @Test
+    void aCopyOfTheProjectRunsItsOwnSuite() throws IOException {
+        save(oneCase("one", SCENARIO));
+        Path copy = Files.createDirectory(directory.resolve("checkout"));
+        String baseline = Files.copy(baseline(), copy.resolve("baseline.json")).toString();
+        Files.copy(suite(), copy.resolve("suite.yaml"));
+        expect(0, "baseline", "compare", baseline);
+
+        edit(copy.resolve("suite.yaml"), text -> text.replace("5ms", "6ms"));
+        expect(1, "baseline", "compare", baseline);
+        compare(0);
+    }
+
+    @Test
+    void anEditedFileOfTheSuiteRuns() throws IOException {
+        Path costs = Files.writeString(directory.resolve("costs.yaml"), "costs: {receiveMessage: 5us}");
+        save(oneCase("one", SCENARIO.replace("nodes: 3", "nodes: 3, costs: '" + costs + "'")));
+        assertThat(compare(0)).doesNotContain("is now");
+
+        edit(costs, text -> text.replace("5us", "2ms"));
+        assertThat(compare(1)).contains("REGRESSION", "costs.receiveMessage");
+        Files.delete(costs);
+        compare(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "cases:, 'cases: ['",
+        "nodes, nodez",
+        "'name: one,', 'name: other,'",
+        "category, 'alone: true, category'"
+    })
+    void anUnusableSuiteIsNotReplacedByTheStoredCopy(String text, String replacement) throws IOException {
+        save(oneCase("one", SCENARIO));
+        edit(suite(), all -> all.replace(text, replacement));
+
+        assertThat(compare(2)).contains("suite.yaml").doesNotContain(PASSED);
+    }
+
+    @Test
+    void theStoredCopyIsAnnouncedFirstAndStillShowsSlowerCode() throws Exception {
+        save(oneCase("one", SCENARIO));
+        Files.delete(suite());
+        assertThat(compare(0)).startsWith("suite " + suite() + " was not found, so the baseline's stored copy runs");
+        assertThat(withDefect(Defect.TEN_TIMES_SLOWER, 1)).contains("REGRESSION");
+
+        edit(baseline(), text -> text.replaceFirst(",\"suite\":\\{[^}]*}", ""));
+        assertThat(compare(0)).startsWith("the baseline names no suite file, so the baseline's stored copy runs");
+    }
+
+    @Test
+    void aCaseThatOnlyOneSideHasDoesNotPass() throws IOException {
+        String one = oneCase("one", SCENARIO);
+        String two = oneCase("two", SCENARIO);
+        save(one + two);
+
+        for (String cases :
+                new String[] {one, one + two + oneCase("three", SCENARIO), one + oneCase("renamed", SCENARIO)}) {
+            writeSuite(cases);
+            assertThat(compare(1)).contains("INCOMPLETE", "so not compared");
+            compare(1, "--suite=" + suite());
+        }
+        writeSuite(two + one);
+        compare(0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--case=one", "--category=one", "--protocol=canary"})
+    void aCaseThatTheBaselineLeftOutIsNotMissed(String filter) throws IOException {
+        save(oneCase("one", SCENARIO) + oneCase("two", SCENARIO.replace("canary", "canary-register")), filter);
+        assertThat(compare(0)).contains(PASSED);
+        assertThat(compare(0, "--suite=" + suite())).contains(PASSED);
+
+        edit(suite(), text -> text.replace("5ms", "6ms"));
+        compare(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "redefined | (\"revisions\":[^}]*\"latencyP50Millis\":) | $19",
+                "new | (\"figures\":[^}]*)\"latencyP50Millis\":[^,]*, | $1",
+                "lacking | \"held\":true | \"held\":false"
+            })
+    void aMetricThatCannotBeComparedPassesOnlyInUnchangedRuns(String cause, String stored, String replacement)
+            throws Exception {
+        save(oneCase("one", SCENARIO), GATE);
+        edit(baseline(), text -> text.replaceAll(stored, replacement));
+
+        assertThat(compare(0)).contains(PASSED);
+        assertThat(withDefect(Defect.TEN_TIMES_SLOWER, 1))
+                .contains("NOT COMPARED", "save the baseline again")
+                .containsPattern(cause + " .*latencyP50Millis");
+        assertThat(isRegressionInJava(Defect.NONE)).isFalse();
+        assertThat(isRegressionInJava(Defect.TEN_TIMES_SLOWER)).isTrue();
+    }
+
+    @Test
+    void anExperimentDoesNotPassWithARedefinedMetric() throws IOException {
+        Experiment experiment = Experiment.of(Scenario.fromYaml(SCENARIO));
+        experiment.saveBaseline(baseline()).assertPassed();
+        edit(baseline(), text -> text.replaceAll("(\"latencyP\\d+Millis\":)(\\d,)", "$19$2"));
+
+        experiment.compareWithBaseline(baseline()).assertPassed();
+        assertThat(experiment
+                        .vary("network.topology.mesh.delay", "6ms")
+                        .compareWithBaseline(baseline())
+                        .hasPassed())
+                .isFalse();
+    }
+
+    @Test
+    void aSeedWithoutAValueIsNotLeftOutOfTheMean() throws Exception {
+        writeSuite(oneCase("one", SCENARIO));
+        expect(0, "baseline", "save", baseline().toString(), "--suite=" + suite(), "--seeds=1..2");
+        // as if only the second run had changed, and had no median before
+        edit(
+                baseline(),
+                text -> text.replaceFirst(
+                        "(\"seed\":2,\"fingerprint\":\")\\w+([^}]*)\"latencyP50Millis\":[^,]*,",
+                        "$10000000000000000$2"));
+
+        assertThat(compare(1)).contains("NOT COMPARED").containsPattern("lacking .*latencyP50Millis");
+    }
+
+    @Test
+    void aWaitThatOutlastsBothRunsDoesNotPass() throws IOException {
+        String crash =
+                "{protocol: raft, nodes: 3, duration: 3s, faults: [{crash: {node: 0, at: 2s}}, {crash: {node: 1, at: 2s}}],"
+                        + " network: {topology: {mesh: {delay: 5ms}}}}";
+        assertThat(save(oneCase("one", crash), "--measure=longestUnservedSeconds"))
+                .containsPattern("bounds .*longestUnservedSeconds");
+        compare(0);
+
+        edit(suite(), text -> text.replace("5ms", "5100us"));
+        assertThat(compare(1)).contains("NOT COMPARED").containsPattern("bounds .*longestUnservedSeconds");
+    }
+
+    @Test
+    void aSelectedCaseIsNotItsOwnReferenceForScaling() throws IOException {
+        String bounded =
+                oneCase("one", SCENARIO).replace("critical: []", "scaling: group, critical: [scalingEfficiency>0.9]");
+        String large = bounded.replace("- {name: one", "- {name: large").replace("nodes: 3", "nodes: 6");
+        writeSuite(bounded + large);
+        assertThat(expect(1, "bench", "--suite=" + suite(), "--case=large", "--seeds=1"))
+                .contains("MISSED");
+
+        edit(suite(), text -> text.replace(">0.9", ">0.4"));
+        expect(0, "bench", "--suite=" + suite(), "--case=large", "--seeds=1");
+    }
+
+    private boolean isRegressionInJava(Defect defect) throws Exception {
+        Baseline stored = Baseline.read(baseline());
+        BaselineComparison comparison = new BaselineComparison(stored, 0.05);
+        return Commands.withDefect(defect, () -> {
+                    stored.arms().prepare(Seeds.parse(stored.seeds()), 1).run(comparison);
+                    return new Report(comparison.cases().stream().anyMatch(CaseComparison::isRegression), "");
+                })
+                .failed();
+    }
+
+    private String withDefect(Defect defect, int exitCode) throws Exception {
+        return Commands.withDefect(defect, () -> new Report(exitCode == 1, compare(exitCode)))
+                .text();
+    }
+
+    private static String oneCase(String name, String scenario) {
+        return "- {name: %s, category: %s, target: [], acceptable: [], critical: [], scenario: %s}\n"
+                .formatted(name, name, scenario);
+    }
+
+    private Path suite() {
+        return directory.resolve("suite.yaml");
+    }
+
+    private Path baseline() {
+        return directory.resolve("baseline.json");
+    }
+
+    private void writeSuite(String cases) throws IOException {
+        Files.writeString(suite(), "cases:\n" + cases);
+    }
+
+    private static void edit(Path file, UnaryOperator<String> change) throws IOException {
+        String text = Files.readString(file);
+        assertThat(change.apply(text)).isNotEqualTo(text);
+        Files.writeString(file, change.apply(text));
+    }
+
+    private String save(String cases, String... options) throws IOException {
+        writeSuite(cases);
+        return expect(0, concat(options, "baseline", "save", baseline().toString(), "--suite=" + suite(), "--seeds=1"));
+    }
+
+    private String compare(int exitCode, String... options) {
+        return expect(
+                exitCode, concat(options, "baseline", "compare", baseline().toString()));
+    }
+
+    /** Runs a command, and returns all its output. Only a named baseline uses a run database. */
+    private String expect(int exitCode, String... words) {
+        String history = Stream.of(words).anyMatch("before"::equals)
+                ? directory.resolve("history.duckdb").toString()
+                : "none";
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        PrintStream stream = new PrintStream(bytes, true, StandardCharsets.UTF_8);
+        int actual = Lockstep.execute(concat(new String[] {"--history=" + history}, words), stream, stream);
+        String text = bytes.toString(StandardCharsets.UTF_8);
+        assertThat(actual).as(text).isEqualTo(exitCode);
+        return text;
+    }
+
+    private static String[] concat(String[] last, String... first) {
+        return Stream.concat(Stream.of(first), Stream.of(last)).toArray(String[]::new);
+    }
+}
