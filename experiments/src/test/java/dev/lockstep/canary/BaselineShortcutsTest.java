@@ -80,6 +80,16 @@ class BaselineShortcutsTest {
         compare(2);
     }
 
+    @Test
+    void anEditedTraceRuns() throws IOException {
+        Path trace = Files.writeString(directory.resolve("trace.csv"), "at_s\n0.1\n0.2\n0.3\n0.4\n");
+        save(oneCase("one", SCENARIO.replace("openLoop: {rate: 50,", "trace: {csv: trace.csv,")));
+        assertThat(compare(0)).doesNotContain("edited");
+
+        edit(trace, text -> "at_s\n" + "0.4\n".repeat(200));
+        assertThat(compare(1)).contains("REGRESSION", "workload.trace.csv has changed");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "cases:, 'cases: ['",

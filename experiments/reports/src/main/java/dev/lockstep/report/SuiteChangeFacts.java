@@ -30,8 +30,13 @@ final class SuiteChangeFacts {
         Map<FieldDifference, List<String>> byField = new LinkedHashMap<>();
         byCase.forEach((name, fields) -> fields.forEach(field ->
                 byField.computeIfAbsent(field, first -> new ArrayList<>()).add(name)));
-        byField.forEach((field, cases) ->
-                addCases(facts, label, field.path() + " was " + field.first() + " and is now " + field.other(), cases));
+        byField.forEach((field, cases) -> addCases(facts, label, describe(field), cases));
+    }
+
+    /** The value of a field that names a table is the whole table. */
+    private static String describe(FieldDifference field) {
+        String values = " was " + field.first() + " and is now " + field.other();
+        return field.path() + (values.contains("\n") ? " has changed" : values);
     }
 
     private static void addCases(List<Fact> facts, String label, String text, List<String> cases) {
