@@ -116,19 +116,42 @@ class BaselineShortcutsTest {
     }
 
     @Test
-    void aCaseThatOnlyOneSideHasDoesNotPass() throws IOException {
+    void aRemovedCasePassesOnlyInANamedSubset() throws IOException {
         String one = oneCase("one", SCENARIO);
         String two = oneCase("two", SCENARIO);
         save(one + two);
 
-        for (String cases :
-                new String[] {one, one + two + oneCase("three", SCENARIO), one + oneCase("renamed", SCENARIO)}) {
-            writeSuite(cases);
-            assertThat(compare(1)).contains("INCOMPLETE", "so not compared");
-            compare(1, "--suite=" + suite());
-        }
+        writeSuite(one);
+        assertThat(compare(1)).contains("INCOMPLETE", "so not compared: two");
+        assertThat(compare(0, "--suite=" + suite()))
+                .contains("INCOMPLETE", "so not compared: two")
+                .doesNotContain(PASSED);
+        edit(suite(), text -> text.replace("5ms", "6ms"));
+        compare(1, "--suite=" + suite());
+
         writeSuite(two + one);
-        compare(0);
+        assertThat(compare(0)).contains(PASSED);
+    }
+
+    @Test
+    void anAddedCaseIsOnlyAWarning() throws IOException {
+        save(oneCase("one", SCENARIO));
+        writeSuite(oneCase("one", SCENARIO) + oneCase("two", SCENARIO));
+
+        assertThat(compare(0)).contains("INCOMPLETE", "so not compared: two").doesNotContain(PASSED);
+        assertThat(compare(0, "--suite=" + suite())).contains("INCOMPLETE");
+        edit(suite(), text -> text.replace("5ms", "6ms"));
+        compare(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--protocol=canary", "--case=one --case=two"})
+    void aRenamedCaseFails(String filter) throws IOException {
+        save(oneCase("one", SCENARIO) + oneCase("two", SCENARIO), filter.split(" "));
+        edit(suite(), text -> text.replace("name: two", "name: renamed"));
+
+        assertThat(compare(1)).contains("INCOMPLETE", "so not compared: two");
+        compare(1, "--suite=" + suite());
     }
 
     @ParameterizedTest
@@ -202,6 +225,18 @@ class BaselineShortcutsTest {
 
         edit(suite(), text -> text.replace("5ms", "5100us"));
         assertThat(compare(1)).contains("NOT COMPARED").containsPattern("bounds .*longestUnservedSeconds");
+    }
+
+    @Test
+    void aReachThatWasStillGrowingInTheBaselineIsNoReference() throws IOException {
+        String healthy =
+                "{protocol: rumor, nodes: 200, clients: 0, duration: 4s, options: {response: BLIND, removal: COUNTER, k: 20}}";
+        String broken = healthy.replace("k: 20", "k: 2").replace("4s", "60s");
+        assertThat(save(oneCase("one", healthy), "--measure=deliveryRatio")).containsPattern("bounds .*deliveryRatio");
+        compare(0);
+
+        writeSuite(oneCase("one", broken));
+        assertThat(compare(1)).contains("NOT COMPARED").containsPattern("bounds .*deliveryRatio");
     }
 
     @Test

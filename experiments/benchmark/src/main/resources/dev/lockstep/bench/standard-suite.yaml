@@ -240,7 +240,7 @@ cases:
     category: throughput
     description: 20,000 operations per second to a hundred replicas
     # each replica works off its 200 without asking the others
-    scenario: {protocol: anti-entropy, nodes: 100, clients: 20, workload: {openLoop: {rate: 20000}}, duration: 3s}
+    scenario: {protocol: anti-entropy, nodes: 100, clients: 20, workload: {openLoop: {rate: 20000, stop: 3s}}, duration: 11s}
     target: [operationsPerSecond>=19500, latency.p99<0.75ms, succeeded>=99.9%]
     acceptable: [operationsPerSecond>=18000, latency.p99<1.5ms, succeeded>=99%]
     critical: [operationsPerSecond>=10000, succeeded>=50%]
@@ -361,7 +361,8 @@ cases:
     critical: [operationsPerSecond>=750]
 
   # Anti-entropy: each replica has a client that asks for something about once a second; replicas answer from their own map,
-  # so n of them give n operations per second, and each is as good as one of ten; an empty map and tree take 1.6 kB of heap
+  # so n of them give n operations per second, and each is as good as one of ten; an empty map and tree take 1.6 kB of heap.
+  # The runs outlast the load until the writes have spread, because a baseline cannot compare unfinished delivery times
 
   - name: anti-entropy-10
     category: scalability
@@ -372,9 +373,9 @@ cases:
       nodes: 10
       clients: 10
       options: {treeDepth: 1}
-      workload: {closedLoop: {outstanding: 1, thinkTime: 1s, operations: {keys: {count: 100}}}}
-      window: {from: 2s} # whole rounds, because all clients ask at the same time
-      duration: 5s
+      workload: {closedLoop: {outstanding: 1, thinkTime: 1s, stop: 5s, operations: {keys: {count: 100}}}}
+      window: {from: 2s, until: 5s} # whole rounds, because all clients ask at the same time
+      duration: 16s
     target: [operationsPerSecond>=9.5, latency.p99<0.75ms]
     acceptable: [operationsPerSecond>=9, latency.p99<1.5ms]
     critical: [operationsPerSecond>=5]
@@ -388,9 +389,9 @@ cases:
       nodes: 100
       clients: 100
       options: {treeDepth: 1}
-      workload: {closedLoop: {outstanding: 1, thinkTime: 1s, operations: {keys: {count: 100}}}}
-      window: {from: 2s} # whole rounds, because all clients ask at the same time
-      duration: 5s
+      workload: {closedLoop: {outstanding: 1, thinkTime: 1s, stop: 5s, operations: {keys: {count: 100}}}}
+      window: {from: 2s, until: 5s} # whole rounds, because all clients ask at the same time
+      duration: 16s
     target: [operationsPerSecond>=95, scalingEfficiency>=0.95, latency.p99<0.75ms]
     acceptable: [operationsPerSecond>=90, scalingEfficiency>=0.9, latency.p99<1.5ms]
     critical: [operationsPerSecond>=50]
@@ -404,9 +405,9 @@ cases:
       nodes: 1000
       clients: 1000
       options: {treeDepth: 1}
-      workload: {closedLoop: {outstanding: 1, thinkTime: 1s, operations: {keys: {count: 100}}}}
-      window: {from: 2s} # whole rounds, because all clients ask at the same time
-      duration: 5s
+      workload: {closedLoop: {outstanding: 1, thinkTime: 1s, stop: 5s, operations: {keys: {count: 100}}}}
+      window: {from: 2s, until: 5s} # whole rounds, because all clients ask at the same time
+      duration: 16s
     target: [operationsPerSecond>=950, scalingEfficiency>=0.95, latency.p99<0.75ms]
     acceptable: [operationsPerSecond>=900, scalingEfficiency>=0.9, latency.p99<1.5ms]
     critical: [operationsPerSecond>=500]
@@ -420,16 +421,17 @@ cases:
       nodes: 10000
       clients: 10000
       options: {treeDepth: 1}
-      workload: {closedLoop: {outstanding: 1, thinkTime: 1s, operations: {keys: {count: 100}}}}
-      window: {from: 2s} # whole rounds, because all clients ask at the same time
-      duration: 5s
+      workload: {closedLoop: {outstanding: 1, thinkTime: 1s, stop: 5s, operations: {keys: {count: 100}}}}
+      window: {from: 2s, until: 5s} # whole rounds, because all clients ask at the same time
+      duration: 16s
     target: [operationsPerSecond>=9500, scalingEfficiency>=0.95, latency.p99<0.75ms, heapBytesPerNode<=3000]
     acceptable: [operationsPerSecond>=9000, scalingEfficiency>=0.9, latency.p99<1.5ms, heapBytesPerNode<=6000]
     critical: [operationsPerSecond>=5000]
 
-  # A rumor that everybody pushes and pulls once in a cycle, and never drops, is everywhere after log3 n + O(ln ln n) cycles
+  # A rumor that everybody pushes and pulls once in a cycle is everywhere after log3 n + O(ln ln n) cycles
   # (Karp et al., FOCS 2000); the target has 2 ln ln n. With 1 + log2 n + ln n + ln 1000 cycles it is everywhere but with a
-  # chance of 1 in 1,000 even if it is only pushed (Pittel, 1987): acceptable
+  # chance of 1 in 1,000 even if it is only pushed (Pittel, 1987): acceptable. A node drops it after 20 cycles, long after
+  # all have it, because the traffic of a rumor that never dies out is only a lower bound
 
   - name: rumor-1000-nodes
     category: scalability
@@ -438,7 +440,7 @@ cases:
       protocol: rumor
       nodes: 1000
       clients: 0
-      options: {exchange: PUSH_PULL, response: BLIND, removal: NEVER}
+      options: {exchange: PUSH_PULL, response: BLIND, removal: COUNTER, k: 20}
       duration: 40s
     target: [deliveryRatio>=1, tLastCycles<=11]
     acceptable: [deliveryRatio>=1, tLastCycles<=25]
@@ -451,7 +453,7 @@ cases:
       protocol: rumor
       nodes: 10000
       clients: 0
-      options: {exchange: PUSH_PULL, response: BLIND, removal: NEVER}
+      options: {exchange: PUSH_PULL, response: BLIND, removal: COUNTER, k: 20}
       duration: 40s
     target: [deliveryRatio>=1, tLastCycles<=13]
     acceptable: [deliveryRatio>=1, tLastCycles<=31]
@@ -501,7 +503,7 @@ cases:
       nodes: 1000
       clients: 0
       network: {ordering: DATAGRAM, loss: 0.3}
-      options: {exchange: PUSH_PULL, response: BLIND, removal: NEVER}
+      options: {exchange: PUSH_PULL, response: BLIND, removal: COUNTER, k: 20}
       duration: 60s
     target: [deliveryRatio>=1, tLastCycles<=16]
     acceptable: [deliveryRatio>=1, tLastCycles<=36]

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.sweep.Seeds;
+import dev.lockstep.sweep.SweepExecution;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,6 +43,18 @@ class BenchGradesTest {
                 "frozen", "test", null, null, null, scenario, List.of("steady.p99<100ms"), List.of(), List.of());
 
         assertThat(grade(new BenchSuite(List.of(one)))).isEqualTo(Grade.ACCEPTABLE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"anti-entropy-10", "rumor-1000-nodes"})
+    void aGossipCaseOfTheStandardSuiteEndsWithExactValues(String name) {
+        BenchSuite suite = BenchSuite.standard().ofNames(List.of(name));
+        SweepExecution execution = suite.arms().prepare(Seeds.parse("1"), 1);
+        BaselineRecorder recorder = new BaselineRecorder(execution.plan(), suite);
+        execution.run(recorder);
+
+        assertThat(recorder.baseline(null).gatedLowerBounds(execution.plan().metrics()))
+                .isEmpty();
     }
 
     @Test

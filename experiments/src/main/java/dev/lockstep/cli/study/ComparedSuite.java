@@ -17,17 +17,23 @@ import org.jspecify.annotations.Nullable;
  *
  * @param file its file; null if the baseline's stored copy runs
  * @param choice says which suite was chosen; null if the user named it
+ * @param isSubset whether the user named it, and it has only cases of the baseline
  */
 record ComparedSuite(
         BaselineRerun rerun,
         @Nullable String file,
-        @Nullable String choice) {
+        @Nullable String choice,
+        boolean isSubset) {
 
     private static final String STORED = "the baseline's stored copy runs; for another, pass --suite";
 
     /** Selects the file of {@code --suite}. */
     static ComparedSuite named(SavedBaseline saved, String file) {
-        return new ComparedSuite(BaselineRerun.of(saved, "--suite", BenchSuite.read(file)), file, null);
+        BenchSuite suite = BenchSuite.read(file);
+        BaselineRerun rerun = BaselineRerun.of(saved, "--suite", suite);
+        // the added cases omit those that the baseline's filters reject, and a renamed case can be one of them
+        boolean isSubset = rerun.baseline().cases().size() == suite.cases().size();
+        return new ComparedSuite(rerun, file, null, isSubset);
     }
 
     /**
@@ -58,7 +64,7 @@ record ComparedSuite(
         BenchSuite suite = origin.read(place);
         try {
             BaselineRerun rerun = BaselineRerun.of(saved, "the suite", suite);
-            return new ComparedSuite(rerun, file, "suite " + file + " runs in its current version" + others);
+            return new ComparedSuite(rerun, file, "suite " + file + " runs in its current version" + others, false);
         } catch (InvalidInputException e) {
             // the command line does not name the file
             throw new InvalidInputException(file + ": " + e.getMessage(), e);
@@ -66,6 +72,6 @@ record ComparedSuite(
     }
 
     private static ComparedSuite stored(SavedBaseline saved, String cause) {
-        return new ComparedSuite(BaselineRerun.of(saved.baseline()), null, cause + STORED);
+        return new ComparedSuite(BaselineRerun.of(saved.baseline()), null, cause + STORED, false);
     }
 }
