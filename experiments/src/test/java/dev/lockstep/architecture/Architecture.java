@@ -35,7 +35,7 @@ final class Architecture {
     /** The reports of the run database belong to the lab, but keep their released package, {@code report}. */
     private static final List<String> LAB_REPORTS = List.of(
             "HistoryReport",
-            "RepeatCommand",
+            "StoredRunCommand",
             "RowsTable",
             "SessionReport",
             "StoredMetrics",

@@ -24,7 +24,7 @@ public final class SessionReport {
     private final List<RunRow> runs;
     private final SessionVerdict verdict;
     private final Map<String, RunThresholds> thresholds;
-    private final @Nullable RepeatCommand repeat;
+    private final @Nullable StoredRunCommand repeat;
 
     /**
      * Creates a report.
@@ -52,7 +52,7 @@ public final class SessionReport {
         this.runs = runs;
         this.verdict = verdict;
         this.thresholds = thresholds;
-        this.repeat = only == null ? null : RepeatCommand.of(only);
+        this.repeat = only == null ? null : StoredRunCommand.of(only);
     }
 
     /** Prints the session's metadata and its runs. */

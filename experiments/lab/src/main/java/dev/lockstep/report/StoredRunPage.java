@@ -28,7 +28,7 @@ public final class StoredRunPage {
     /** Returns the page; {@code ofResult} builds that of the result from its scenario. */
     public static Page of(
             StoredRunResult stored, SessionRow session, SessionVerdict verdict, Function<Scenario, Page> ofResult) {
-        Scenario scenario = RepeatCommand.scenarioOf(stored);
+        Scenario scenario = StoredRunCommand.scenarioOf(stored);
         Page page = ofResult.apply(scenario);
         List<Section> sections = new ArrayList<>(page.sections());
         List<Block> first = new ArrayList<>(sections.get(0).blocks());
@@ -70,7 +70,7 @@ public final class StoredRunPage {
     }
 
     private static List<Block> repetition(StoredRunResult stored, SessionRow session, Scenario scenario) {
-        RepeatCommand repeat = RepeatCommand.of(stored);
+        StoredRunCommand repeat = StoredRunCommand.of(stored);
         List<Block> blocks = new ArrayList<>();
         String command = repeat.command();
         if (command != null) {

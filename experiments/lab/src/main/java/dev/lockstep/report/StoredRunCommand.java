@@ -33,14 +33,14 @@ import org.jspecify.annotations.Nullable;
  * @param command null if there is none
  * @param note why there is none, or what the command omits; may be empty
  */
-record RepeatCommand(@Nullable String command, String note) {
+record StoredRunCommand(@Nullable String command, String note) {
 
     private static final int MAX_LENGTH = 8_000;
     private static final String OF_EXPERIMENT = "experiment.";
     private static final Pattern PLAIN = Pattern.compile("\\w[\\w.-]*");
     private static final Pattern FIELD = Pattern.compile("[A-Za-z]\\w*");
 
-    static RepeatCommand of(StoredRunResult stored) {
+    static StoredRunCommand of(StoredRunResult stored) {
         RunOrigin origin = stored.origin();
         if (!stored.run().clock().equals("virtual")) {
             return none("it ran in real time");
@@ -60,12 +60,12 @@ record RepeatCommand(@Nullable String command, String note) {
         }
     }
 
-    private static RepeatCommand none(String reason) {
-        return new RepeatCommand(null, "No command repeats this run, because " + reason + ".");
+    private static StoredRunCommand none(String reason) {
+        return new StoredRunCommand(null, "No command repeats this run, because " + reason + ".");
     }
 
-    private static RepeatCommand byFile(StoredRunResult stored) {
-        return new RepeatCommand(
+    private static StoredRunCommand byFile(StoredRunResult stored) {
+        return new StoredRunCommand(
                 null,
                 "This scenario does not fit a command line. Save it in a file, and run that with the seed "
                         + stored.run().seed() + ".");
@@ -83,7 +83,7 @@ record RepeatCommand(@Nullable String command, String note) {
         return ScenarioTree.ofStored(fields).bind();
     }
 
-    private static RepeatCommand of(StoredRunResult stored, RunOrigin origin) {
+    private static StoredRunCommand of(StoredRunResult stored, RunOrigin origin) {
         Scenario scenario = scenarioOf(stored);
         List<String> words = select(stored.run(), origin, fieldsOf(scenario)).orElse(null);
         if (words == null) {
@@ -107,7 +107,7 @@ record RepeatCommand(@Nullable String command, String note) {
         if (command.length() > MAX_LENGTH) {
             return byFile(stored);
         }
-        return new RepeatCommand(
+        return new StoredRunCommand(
                 command, omitted.isEmpty() ? "" : "This command cannot evaluate " + String.join(", ", omitted) + ".");
     }
 
@@ -121,7 +121,7 @@ record RepeatCommand(@Nullable String command, String note) {
         if (origin.isOfExperiment()) {
             return named.flatMap(entry -> select(entry, assigned, wanted));
         }
-        return named.filter(RepeatCommand::runsOnlyItsScenario)
+        return named.filter(StoredRunCommand::runsOnlyItsScenario)
                 .flatMap(entry -> select(entry, assigned, wanted).or(() -> select(entry, List.of(), wanted)))
                 .or(() -> Catalog.ofProtocol(run.protocol())
                         .filter(entry -> Catalog.named(entry.name()).isEmpty())
