@@ -55,15 +55,6 @@ public final class CommandLines {
         return CommandForm.current().command(Redaction.ofArguments(words));
     }
 
-    /** Returns the command that reproduces a single run. */
-    @Internal
-    public static String run(String scenario, List<String> assignments, long seed) {
-        List<String> words = new ArrayList<>(List.of("run", CommandForm.operand(scenario)));
-        assignments.forEach(assignment -> words.addAll(List.of("--set", assignment)));
-        words.addAll(List.of("--seed", String.valueOf(seed)));
-        return withProtocols(words);
-    }
-
     /** Returns a short form of a command for use in a message, with the launcher's name if there is one. */
     @Internal
     public static String mention(String words) {

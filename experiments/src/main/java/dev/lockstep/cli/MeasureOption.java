@@ -6,7 +6,6 @@ import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.MetricSelection;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.store.ShellWords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -31,13 +30,9 @@ public final class MeasureOption {
         return measured;
     }
 
-    /** Returns this option as text to append to a command line. */
-    public String arguments() {
-        return String.join(
-                "",
-                measures.stream()
-                        .map(name -> " --measure " + ShellWords.join(List.of(name)))
-                        .toList());
+    /** Returns the values as typed. */
+    public List<String> names() {
+        return measures;
     }
 
     /** Returns the scenario with the selected metrics, for a search, on which a built-in one would have no effect. */

@@ -98,7 +98,8 @@ class PrintedCommandsTest {
         assertThat(first.exitCode()).as(first.text()).isOne();
         assertThat(again.fingerprints()).as(again.text()).hasSize(1).isSubsetOf(first.fingerprints());
         String worst = first.printed("(?:at worst|CROSSED:) ([\\d,]*\\d)");
-        assertThat(execute(again.command() + CROSSED).text()).containsPattern("CROSSED.* " + worst + "\\b");
+        assertThat(again.exitCode()).isOne();
+        assertThat(again.text()).containsPattern("CROSSED.* " + worst + "\\b");
     }
 
     @ParameterizedTest
@@ -170,7 +171,7 @@ class PrintedCommandsTest {
                         Runner.run(scenario.toBuilder().nodes(5).build(), 7).fingerprint());
     }
 
-    private record Session(String command, int exitCode, String text, List<String> fingerprints) {
+    private record Session(int exitCode, String text, List<String> fingerprints) {
         String printed(String pattern) {
             return find(text, pattern);
         }
@@ -193,7 +194,7 @@ class PrintedCommandsTest {
         }
         ByteArrayOutputStream text = new ByteArrayOutputStream();
         int exitCode = execute(words, text);
-        return new Session(command, exitCode, text.toString(UTF_8), isRecorded ? fingerprints(history) : List.of());
+        return new Session(exitCode, text.toString(UTF_8), isRecorded ? fingerprints(history) : List.of());
     }
 
     private static List<String> fingerprints(String history) {

@@ -17,6 +17,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
@@ -66,7 +68,8 @@ class RunShortcutsTest {
                 "{script: [{at: 1s, client: 0, kind: PUT, key: a, value: x}, {at: 80s, client: 0, kind: GET, key: a}]}",
                 "{openLoop: {rate: 2, stop: 90s}}",
                 "{openLoop: {rate: {spike: {base: 1, peak: 9, at: 80s, lasts: 2s}}}}",
-                "{phases: [{openLoop: {rate: 1, stop: 30s}}, {openLoop: {rate: 2, start: 30s, stop: 90s}}]}"
+                "{phases: [{openLoop: {rate: 1, stop: 30s}}, {openLoop: {rate: 2, start: 30s, stop: 90s}}]}",
+                "{phases: [{openLoop: {rate: 1, stop: 30s}}, {openLoop: {rate: 2, start: 80s}}]}"
             })
     void theDefaultDurationHidesNoPartOfAWorkload(String workload) throws IOException {
         Subject correct = subject(LATE, Subject.NO_BOUND, "workload=" + workload);
@@ -213,8 +216,36 @@ class RunShortcutsTest {
         assertFails(JavaCalls.runner(correct.with("options.defect=WRONG_LATE")), "linearizability");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"auto", "0s"})
+    void theIdleTimeAfterATraceCrossesNoThresholdOnThroughputButAGapInItDoes(String start) throws IOException {
+        String bound = "throughput>=8 over 4s";
+        String scenario = "{protocol: raft, nodes: 3, workload: {trace: {csv: \"at_s\\n%s\", start: " + start + "}}}";
+        String steady = rows(IntStream.range(0, 100));
+        String thinned = rows(IntStream.range(0, 100).filter(row -> row < 85 || row == 99));
+
+        assertPasses(Commands.run(subject(scenario.formatted(steady), bound)));
+        assertFails(Commands.run(subject(scenario.formatted(thinned), bound)), "CROSSED");
+    }
+
+    /** Ten rows a second. */
+    private static String rows(IntStream numbers) {
+        return numbers.mapToObj(row -> row / 10 + "." + row % 10 + "\\n").collect(Collectors.joining());
+    }
+
+    @Test
+    void aPhaseAfterASetDurationIsNamed() throws IOException {
+        String phases = "workload={phases: [{openLoop: {rate: 1, stop: 3s}}, {openLoop: {start: 9s}}]}";
+
+        assertThat(Commands.run(subject(LATE, Subject.NO_BOUND, phases, "duration=5s"))
+                        .text())
+                .contains("phases[1] does not run");
+    }
+
     @Test
     void aThresholdOnAnAbsentMetricIsNotMet() throws IOException {
-        assertFails(Commands.run(subject(LATE, "memoryMaxShare<1", "duration=2s")), "no value");
+        assertFails(
+                Commands.run(subject(LATE, "memoryMaxShare<1", "duration=2s")),
+                "no value, which happens when no replica has a memory limit");
     }
 }

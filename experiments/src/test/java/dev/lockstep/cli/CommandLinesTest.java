@@ -26,7 +26,8 @@ class CommandLinesTest {
         System.setProperty("lockstep.command", "../my tools/lockstep");
         String launcher = OS.WINDOWS.isCurrentOs() ? "..\"/my tools/lockstep\"" : "\"../my tools/lockstep\"";
         assertThat(CommandLines.replay(Path.of("capsule.json"))).isEqualTo(launcher + " replay capsule.json");
-        assertThat(CommandLines.run("mine.yaml", List.of("nodes=3", "faults=[]"), 7))
+        assertThat(CommandLines.withProtocols(
+                        List.of("run", "mine.yaml", "--set", "nodes=3", "--set", "faults=[]", "--seed", "7")))
                 .isEqualTo(launcher + " run mine.yaml --set nodes=3 --set \"faults=[]\" --seed 7");
         assertThat(CommandLines.mention("list")).isEqualTo(launcher + " list");
     }

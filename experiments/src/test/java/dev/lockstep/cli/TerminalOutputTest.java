@@ -149,7 +149,8 @@ class TerminalOutputTest {
         String worst = output.replaceFirst("(?s).*at worst (.*?), with seed.*", "$1");
         String repeat = output.replaceFirst("(?s).*\nrepeat   .*?(run raft[^\n]*).*", "$1");
 
-        assertThat(execute(false, 1, repeat + " --history none" + threshold)).contains("CROSSED: " + worst);
+        assertThat(execute(false, 1, repeat.replace("\"", "").strip() + " --history none"))
+                .contains("CROSSED: " + worst);
     }
 
     @Tag("ci")

@@ -93,7 +93,7 @@ final class Threshold {
                 : WindowRule.parseLength(option + " " + text, NumberText.strip(parts[1]), measure);
         Threshold threshold =
                 new Threshold(NumberText.strip(text), measure, Relation.of(form.group(2)), bound, windowNanos);
-        if (ResourceMetrics.isResource(metric.name()) && !metric.absence().isEmpty()) {
+        if (!metric.absence().isEmpty()) {
             threshold.whyAbsent = "no value, which happens when " + metric.absence();
         }
         if (metrics.onlyAcceptsItems() && metric.name().matches(".*[lL]atency.*Millis")) {
@@ -333,7 +333,7 @@ final class Threshold {
     /** Describes the outcome over the runs added so far. */
     String outcome() {
         if (!isEvaluated()) {
-            return "NOT EVALUATED: no run ended without a failed check";
+            return "NOT EVALUATED: every run failed a check or was interrupted";
         }
         String value = worstRun == null ? whyAbsent : worstText();
         if (runs == 1) {

@@ -1,5 +1,6 @@
 package dev.lockstep.runner;
 
+import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.scenario.MetricSelection;
 import dev.lockstep.scenario.Scenario;
@@ -9,6 +10,8 @@ import dev.lockstep.store.CommandForm;
 import dev.lockstep.store.FileNames;
 import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.FitCells;
+import dev.lockstep.threshold.ThresholdOutcome;
+import dev.lockstep.threshold.Thresholds;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public record RepeatCommand(@Nullable String experiment, Path directory, String prefix) {
 
     /** Returns the arguments. The scenario is saved, unless an experiment derives the run from it. */
-    public List<String> arguments(Cell cell, long seed) {
+    public List<String> arguments(Cell cell, long seed, Thresholds thresholds) {
         List<String> arguments = new ArrayList<>(List.of("run"));
         if (experiment == null) {
             arguments.addAll(List.of(CommandForm.operand(save(cell).toString()), "--seed", String.valueOf(seed)));
@@ -38,7 +41,20 @@ public record RepeatCommand(@Nullable String experiment, Path directory, String 
                 .constants()
                 .values()
                 .forEach(constant -> arguments.addAll(List.of("--measure", constant)));
+        thresholds.outcomes().stream()
+                .map(ThresholdOutcome::threshold)
+                .filter(threshold -> canEvaluate(threshold, cell.scenario()))
+                .forEach(threshold -> arguments.addAll(List.of("--threshold", threshold)));
         return arguments;
+    }
+
+    /** The command lacks the metrics that only a study measures, and those from Java that are not constants. */
+    private static boolean canEvaluate(String threshold, Scenario scenario) {
+        MetricRegistry metrics = MetricRegistry.of(scenario);
+        MetricSelection own = MetricSelection.of(scenario);
+        return Thresholds.problems(List.of(threshold), metrics).isEmpty()
+                && Thresholds.parse(List.of(threshold), metrics).metrics().stream()
+                        .allMatch(name -> !own.adds(name) || own.constants().containsKey(name));
     }
 
     private Path save(Cell cell) {

@@ -65,6 +65,8 @@ public final class ClientMeasure implements Observer, PartitionedObserver {
     private long failed;
     private long abandoned;
 
+    private volatile @Nullable TraceDelayed traceDelay;
+
     /** Creates an observer for a run of unknown length, without a latency breakdown by phase. */
     public ClientMeasure(Cluster cluster, Duration from) {
         this(cluster, from, Duration.ZERO, null);
@@ -155,6 +157,7 @@ public final class ClientMeasure implements Observer, PartitionedObserver {
         } else if (event instanceof NodeLifecycle.Crashed) {
             tracker.crashed(timeNanos, node);
         } else if (event instanceof TraceDelayed delay) {
+            traceDelay = delay;
             bounds.delayed(delay);
         } else if (event instanceof ClientEvent completion && !tracker.completed(timeNanos, node, completion)) {
             throw FailedCode.ofCompletion(
@@ -431,5 +434,11 @@ public final class ClientMeasure implements Observer, PartitionedObserver {
             summaries.put(name, summary.apply(group));
         });
         return summaries;
+    }
+
+    /** Returns how long a trace has waited for the cluster, or null if it has not. */
+    @Nullable
+    TraceDelayed traceDelay() {
+        return traceDelay;
     }
 }

@@ -1,6 +1,8 @@
 package dev.lockstep.measure;
 
 import dev.lockstep.node.Internal;
+import dev.lockstep.workload.LoadPeriods;
+import dev.lockstep.workload.TraceDelayed;
 
 /**
  * Divides the load of a run into consecutive windows for one {@link WindowListener}. It schedules nothing, so the run
@@ -13,6 +15,7 @@ public final class WindowSeries {
     private static final int SHORTEST_PART = 5;
 
     private final WindowListener listener;
+    private final ClientMeasure operations;
     private final Span span;
     private final Deadline deadline;
     private final long lengthNanos;
@@ -23,12 +26,13 @@ public final class WindowSeries {
     private long fromNanos;
     private long untilNanos;
 
-    /** The times at which the measured load starts and stops, and at which the run ends. */
-    public record Span(long startNanos, long stopNanos, long endNanos) {}
+    /** The start of the measured load, its periods, and the end of the run. */
+    public record Span(long startNanos, LoadPeriods load, long endNanos) {}
 
     /** Subscribes to the operations of a run that has not begun. */
     public WindowSeries(ClientMeasure operations, Span span, Deadline deadline, WindowListener listener) {
         this.listener = listener;
+        this.operations = operations;
         this.span = span;
         this.deadline = deadline;
         lengthNanos = listener.lengthNanos();
@@ -41,7 +45,7 @@ public final class WindowSeries {
     public synchronized void advanceTo(long nowNanos) {
         while (!hasEnded && nowNanos >= untilNanos && untilNanos < span.endNanos()) {
             close(untilNanos);
-            hasEnded = listener.endsWithLoad() && fromNanos >= span.stopNanos();
+            hasEnded = listener.endsWithLoad() && fromNanos >= stopNanos();
             untilNanos = endOfWindowFrom(fromNanos);
         }
     }
@@ -56,16 +60,22 @@ public final class WindowSeries {
             close(endNanos);
         }
         hasEnded = true;
-        listener.end(Math.max(0, Math.min(endNanos, span.stopNanos()) - span.startNanos()));
+        listener.end(Math.max(0, Math.min(endNanos, stopNanos()) - span.startNanos()));
+    }
+
+    /** A trace ends later by the time that it has waited for the cluster. */
+    private long stopNanos() {
+        TraceDelayed delay = operations.traceDelay();
+        return (delay == null ? span.load() : span.load().after(delay)).endNanos();
     }
 
     private long endOfWindowFrom(long startNanos) {
-        long loadNanos = span.stopNanos() - startNanos;
+        long loadNanos = stopNanos() - startNanos;
         long stepNanos = Math.min(lengthNanos, span.endNanos());
         if (loadNanos <= 0 || loadNanos - lengthNanos >= lengthNanos / SHORTEST_PART) {
             return startNanos + stepNanos;
         }
-        return span.stopNanos() + (listener.endsWithLoad() ? 0 : stepNanos);
+        return stopNanos() + (listener.endsWithLoad() ? 0 : stepNanos);
     }
 
     private void close(long endNanos) {

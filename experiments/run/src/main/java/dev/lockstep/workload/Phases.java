@@ -5,6 +5,7 @@ import dev.lockstep.data.Quantities;
 import dev.lockstep.data.Shorthand;
 import dev.lockstep.node.Internal;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -75,7 +76,16 @@ public record Phases(List<Workload> phases) implements Workload {
 
     @Override
     public List<String> notes(Duration runTime) {
-        return phases.stream().flatMap(phase -> phase.notes(runTime).stream()).toList();
+        List<String> notes = new ArrayList<>();
+        for (int i = 0; i < phases.size(); i++) {
+            Workload phase = phases.get(i);
+            notes.addAll(phase.notes(runTime));
+            if (phase.start().compareTo(runTime) >= 0) {
+                notes.add("phases[" + i + "] does not run: it starts at " + DurationText.format(phase.start())
+                        + ", and the run ends at " + DurationText.format(runTime));
+            }
+        }
+        return notes;
     }
 
     private static void requireAfter(int phase, @Nullable Duration stop, Workload next) {

@@ -34,6 +34,7 @@ class DefaultDurationTest {
             {script: [{at: 90s, client: 0, kind: GET}]}                               | 100s
             {phases: [{openLoop: {stop: 70s}}, {closedLoop: {start: 70s, stop: 2m}}]} | 130s
             {phases: [{openLoop: {stop: 30s}}, {closedLoop: {start: 30s}}]}           | 1m
+            {phases: [{openLoop: {stop: 70s}}, {closedLoop: {start: 70s}}]}           | 80s
             {openLoop: {stop: 5m}}                                                    | 310s
             {openLoop: {rate: {ramp: {from: 1, to: 9, over: 2m}}}}                    | 131s
             {openLoop: {rate: {spike: {base: 1, peak: 9, at: 2m, lasts: 4s}}}}        | 135s
