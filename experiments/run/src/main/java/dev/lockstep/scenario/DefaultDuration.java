@@ -1,6 +1,6 @@
 package dev.lockstep.scenario;
 
-import com.google.common.collect.Comparators;
+import dev.lockstep.data.Comparators;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.RuntimeFeature;

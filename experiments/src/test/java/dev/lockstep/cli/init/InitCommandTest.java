@@ -123,8 +123,7 @@ class InitCommandTest {
                 .content()
                 .as("JaCoCo extends the property argLine, which Surefire configuration would override")
                 .containsOnlyOnce("<argLine>")
-                .containsSubsequence(
-                        "<test.jvmOptions>" + options, "<argLine>${test.jvmOptions}</argLine>", "</properties>");
+                .containsSubsequence("<test.jvmOptions>" + options, "<argLine>${test.jvmOptions} ", "</properties>");
     }
 
     @Test
