@@ -8,6 +8,7 @@ import dev.lockstep.runlog.RunLog;
 import dev.lockstep.sweep.SweepPlan;
 import dev.lockstep.sweep.SweepResult;
 import dev.lockstep.sweep.SweepRun;
+import dev.lockstep.threshold.RunThreshold;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -49,6 +50,11 @@ public record BaselineSaveOutput(
                             .commands(List.of(Wrapping.labelled("baseline", place))));
         }
         return outcome;
+    }
+
+    @Override
+    public Optional<List<RunThreshold>> thresholdsOf(SweepRun run) {
+        return shown.thresholdsOf(run);
     }
 
     private static List<String> lowerBounds(Baseline saved, SweepPlan plan) {
