@@ -44,6 +44,13 @@ class ReplacedClassesTest {
                     "java/net/DatagramSocket.setDatagramSocketImplFactory(",
                     "java/net/MulticastSocket.setDatagramSocketImplFactory(",
                     "java/net/ServerSocket.<init>(Ljava/net/SocketImpl;)"),
+            "only in the preview of JDK 21, and not in the final API",
+            List.of(
+                    "java/lang/ScopedValue$Carrier.call(Ljava/util/concurrent/Callable;)",
+                    "java/lang/ScopedValue$Carrier.get(Ljava/util/function/Supplier;)",
+                    "java/lang/ScopedValue.callWhere(",
+                    "java/lang/ScopedValue.getWhere(",
+                    "java/lang/ScopedValue.runWhere("),
             "only for debugging",
             List.of("java/lang/ThreadGroup.list("));
 
