@@ -102,7 +102,7 @@ public final class ScenarioSource {
 
     /** Returns an experiment's scenario as a tree. For a file, the tree contains only the fields that the file sets. */
     public static ScenarioTree tree(CatalogEntry entry) {
-        return entry instanceof FileEntry file ? file.tree : ScenarioTree.of(entry.scenario());
+        return entry instanceof FileEntry file ? file.tree : ScenarioTree.asWritten(entry.scenario());
     }
 
     /** Returns the seed from a scenario file, if it has one. */

@@ -32,7 +32,7 @@ public final class TuningResult extends StudyResult<TuningResult> {
 
     /** Returns the scenario with the best setting applied, and with the load under which it ran. */
     public Scenario scenario() {
-        return ScenarioTree.of(tuning.plan().scenario())
+        return ScenarioTree.asWritten(tuning.plan().scenario())
                 .with(feasible().standaloneSetting().assignments())
                 .bind();
     }

@@ -1,0 +1,115 @@
+package dev.lockstep.scenario;
+
+import com.fasterxml.jackson.core.JsonPointer;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.preset.Presets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The fields of a scenario that binding has expanded, such as a fault on a list of nodes, as the user wrote them. They affect neither
+ * equality nor serialization.
+ *
+ * @param expansion the scenario that they gave; null if there are none
+ * @param file the file in which they were written
+ */
+record Shorthand(
+        List<Field> fields,
+        @Nullable Scenario expansion,
+        @Nullable Path file) {
+
+    record Field(JsonPointer path, JsonNode written) {}
+
+    private static final Shorthand NONE = new Shorthand(List.of(), null, null);
+    private static final List<String> LISTS = List.of("/faults", "/administration");
+    private static final List<String> LOCATED = List.of(
+            "/options/witnesses", "/options/leaderPriorities", "/overrides", "/machines", "/network/topology/regions");
+
+    static Shorthand of(Scenario scenario) {
+        return scenario.unset().origin(Shorthand.class).orElse(NONE);
+    }
+
+    /**
+     * Returns a scenario that remembers the fields from which it was bound.
+     *
+     * @param located the written fields, with ids instead of locations
+     */
+    static Scenario remember(Scenario bound, ObjectNode written, ObjectNode located, @Nullable Path file) {
+        List<Field> fields = new ArrayList<>();
+        for (String list : LISTS) {
+            Object expanded = list.equals(LISTS.get(0)) ? bound.faults() : bound.administration();
+            if (!written.at(list).isEmpty() && !written.at(list).equals(tree(expanded))) {
+                fields.add(new Field(JsonPointer.compile(list), written.at(list)));
+            }
+        }
+        for (String path : LOCATED) {
+            // a preset has expanded the settings in overrides
+            if (!written.at(path).equals(located.at(path)) && written.at(path).findValue(Presets.SETTINGS) == null) {
+                fields.add(new Field(JsonPointer.compile(path), written.at(path)));
+            }
+        }
+        Scenario plain = of(bound).fields.isEmpty() ? bound : NONE.on(bound);
+        return fields.isEmpty() ? plain : new Shorthand(fields, plain, file).on(plain);
+    }
+
+    private Scenario on(Scenario scenario) {
+        return scenario.toBuilder().unset(scenario.unset().withOrigin(this)).unvalidated();
+    }
+
+    /** Returns a copy without a field that the user has replaced. */
+    Shorthand without(String name) {
+        return new Shorthand(
+                fields.stream()
+                        .filter(field -> !field.path.getMatchingProperty().equals(name))
+                        .toList(),
+                expansion,
+                file);
+    }
+
+    /** Returns whether a scenario differs from the expansion in a field that the expansion depends on. */
+    boolean isStaleIn(Scenario scenario) {
+        return !fields.isEmpty() && !context(scenario).equals(context(Objects.requireNonNull(expansion)));
+    }
+
+    private static List<Object> context(Scenario scenario) {
+        return List.of(
+                scenario.nodes(),
+                scenario.clients(),
+                scenario.groups(),
+                scenario.duration(),
+                scenario.network().topology(),
+                Objects.requireNonNullElse(scenario.machines(), ""));
+    }
+
+    /** Puts back each field that still has its expanded value. Faults and actions that were appended since follow the written ones. */
+    ObjectNode restoreIn(ObjectNode current) {
+        JsonNode before = fields.isEmpty() ? current : tree(Objects.requireNonNull(expansion));
+        for (Field field : fields) {
+            JsonNode then = before.at(field.path);
+            JsonNode now = current.at(field.path);
+            JsonNode value = field.written.deepCopy();
+            if (LISTS.contains(field.path.toString()) && beginsWith(now, then) && value instanceof ArrayNode list) {
+                IntStream.range(then.size(), now.size()).mapToObj(now::get).forEach(list::add);
+            } else if (!now.equals(then)) {
+                continue;
+            }
+            current.withObject(field.path.head()).set(field.path.last().getMatchingProperty(), value);
+        }
+        return current;
+    }
+
+    private static boolean beginsWith(JsonNode list, JsonNode first) {
+        return IntStream.range(0, first.size()).allMatch(i -> first.get(i).equals(list.get(i)));
+    }
+
+    private static JsonNode tree(Object value) {
+        return LockstepMapper.json().toTree(value);
+    }
+}
