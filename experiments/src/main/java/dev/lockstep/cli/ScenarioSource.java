@@ -11,6 +11,7 @@ import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.scenario.syntax.FieldAssignment;
+import dev.lockstep.scenario.syntax.ShortFields;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -114,12 +115,15 @@ public final class ScenarioSource {
 
         /** Adds the source line to an error message, unless the field was overridden on the command line. */
         String located(@Nullable String message, List<String> assignments) {
-            String problem = String.valueOf(message);
+            String full = String.valueOf(message);
+            String brief = ShortFields.shortened(full);
+            String problem = SourceLines.locate(text, brief).equals(brief) ? full : brief;
             boolean isAssigned = assignments.stream()
                     .map(assignment ->
                             assignment.substring(0, assignment.indexOf('=')).trim())
-                    .anyMatch(path -> FieldAssignment.dotted(problem).startsWith(FieldAssignment.dotted(path)));
-            return isAssigned ? problem : SourceLines.locate(text, problem);
+                    .anyMatch(path -> brief.startsWith(path)
+                            || FieldAssignment.dotted(full).startsWith(FieldAssignment.dotted(path)));
+            return isAssigned ? full : SourceLines.locate(text, problem);
         }
 
         @Override

@@ -103,7 +103,6 @@ final class NetworkConfigTest {
                 "{topology: {star: {}}} | topology.star={} is unknown (known: mesh, regions)",
                 "{topology: mesh} | topology=mesh must be an object with exactly one of these fields: mesh, regions",
                 "{topology: {regions: {names: []}}} | topology.regions.names=[] must not be empty",
-                "{topology: {mesh: {}}} | topology.mesh.delay is missing, must be",
                 "{topology: {regions: {names: [a], placement: {x: a}}}} | topology.regions.placement"
             })
     void whatIsWrongIsNamed(String text, String message) {

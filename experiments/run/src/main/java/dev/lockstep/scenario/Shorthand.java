@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.preset.Presets;
+import dev.lockstep.scenario.syntax.FaultExpansion;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,6 +62,14 @@ record Shorthand(
 
     private Scenario on(Scenario scenario) {
         return scenario.toBuilder().unset(scenario.unset().withOrigin(this)).unvalidated();
+    }
+
+    /** Returns the paths of the written faults that ask for zero nodes. */
+    List<String> emptyFaults() {
+        return fields.stream()
+                .filter(field -> field.path.toString().equals(LISTS.get(0)))
+                .flatMap(field -> FaultExpansion.emptyEntries(field.written).stream())
+                .toList();
     }
 
     /** Returns a copy without a field that the user has replaced. */

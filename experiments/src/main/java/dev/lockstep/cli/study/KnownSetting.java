@@ -7,6 +7,7 @@ import dev.lockstep.history.ScenarioMean;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.scenario.syntax.FieldAssignment;
+import dev.lockstep.scenario.syntax.ShortFields;
 import dev.lockstep.store.ScenarioIdentity;
 import dev.lockstep.threshold.ThresholdMeasure;
 import dev.lockstep.tuning.Parameter;
@@ -59,8 +60,8 @@ record KnownSetting(Setting setting, long runs, double mean) {
             Map<String, String> changes = new LinkedHashMap<>();
             for (Parameter parameter : plan.parameters()) {
                 String path = "/" + FieldAssignment.dotted(parameter.path()).replace('.', '/');
-                JsonNode value = fields.at(path);
-                if (!value.equals(wanted.at(path))) {
+                JsonNode value = ShortFields.readable(fields).at(path);
+                if (!value.equals(ShortFields.readable(wanted).at(path))) {
                     changes.put(parameter.path(), value.isValueNode() ? value.asText() : value.toString());
                 }
             }

@@ -44,7 +44,8 @@ class CompareCommandTest {
         assertThat(output.exitCode).isZero();
         assertThat(output.out)
                 .startsWith("echo-test: ")
-                .contains("0.5 or 80 ms round trip", "seeds 1..4\nall checks held in all runs\n")
+                .contains(
+                        "0.5 or 80 ms round trip (0.25 or 40 ms each way)", "seeds 1..4\nall checks held in all runs\n")
                 .containsPattern(SLOWER + " +80\\.02 \\(\\+15,584 %\\)")
                 .containsPattern("latencyP50Millis  " + SLOWER + " +[\\d.]+ +80\\.\\d+ +\\+79\\.51 .*●")
                 .contains("paired by seed, seeds 1..4;")

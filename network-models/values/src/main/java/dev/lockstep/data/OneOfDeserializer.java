@@ -61,10 +61,13 @@ final class OneOfDeserializer extends StdDeserializer<Object> {
         if (nameless != null && !tree.isObject()) {
             return readNameless(tree, context, nameless);
         }
-        if (!tree.isObject() || tree.size() != 1) {
+        List<String> given = tree.properties().stream().map(Map.Entry::getKey).toList();
+        List<String> unknown =
+                given.stream().filter(field -> !records.containsKey(field)).toList();
+        if (given.size() != 1 && (unknown.isEmpty() || unknown.size() != given.size() - 1)) {
             throw new FieldException(parser, FieldException.Kind.VALUE, InputErrors.allowed(handledType()));
         }
-        String name = tree.fieldNames().next();
+        String name = (unknown.isEmpty() ? given : unknown).get(0);
         try {
             Class<?> named = records.get(name);
             if (named != null) {

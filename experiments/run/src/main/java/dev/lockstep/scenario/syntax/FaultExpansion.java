@@ -150,6 +150,7 @@ public final class FaultExpansion {
                     path + "." + name + " must be listed in faults: a trigger cannot inject it");
         }
         ObjectNode complete = withInjectedFaults(path + "." + name, kind, fields.deepCopy());
+        boolean isEmpty = !isInjected && replaceEmptySelection(kind, complete);
         FaultPlan plan;
         try {
             plan = expand(kind, complete);
@@ -157,7 +158,44 @@ public final class FaultExpansion {
             throw JsonTrees.errorUnder(path + "." + name, e);
         }
         validate(path, plan);
-        return plan;
+        return isEmpty ? FaultPlan.NONE : plan;
+    }
+
+    /** Returns the entries of a valid list that ask for zero nodes, such as {@code faults[0].crash}. They expand to nothing. */
+    public static List<String> emptyEntries(JsonNode list) {
+        Map<String, FaultSyntax> kinds = FaultSyntax.all();
+        List<String> paths = new ArrayList<>();
+        for (int i = 0; i < list.size(); i++) {
+            String name = list.get(i).fieldNames().next();
+            if (replaceEmptySelection(kinds.get(name), list.get(i).get(name).deepCopy())) {
+                paths.add(FAULTS + "[" + i + "]." + name);
+            }
+        }
+        return paths;
+    }
+
+    /** Puts one node in the place of none, so that the other fields can be validated. Returns whether there were none. */
+    private static boolean replaceEmptySelection(FaultSyntax kind, ObjectNode fields) {
+        ObjectNode one = JsonTrees.emptyObject().put(FaultTargets.COUNT, 1);
+        if (fields.get(GROUPS) instanceof ArrayNode sides
+                && sides.size() == 2
+                && FaultTargets.isNone(sides.get(0)) != FaultTargets.isNone(sides.get(1))) {
+            sides.removeAll().add(one).add(NodeSet.REST);
+            return true;
+        }
+        return kind.selectors().stream()
+                .filter(field -> FaultTargets.isNone(fields.path(field)) && !FaultTargets.REGION_FIELDS.contains(field))
+                .filter(field -> !fields.get(field).isArray() || !takesAllByDefault(kind))
+                .findFirst()
+                .map(field -> fields.set(field, one))
+                .isPresent();
+    }
+
+    /** Returns whether a kind keeps its nodes as one list, which does not mean none if it is empty. */
+    private static boolean takesAllByDefault(FaultSyntax kind) {
+        return kind.type() == Fault.Overload.class
+                || kind.type() == Trigger.class
+                || kind.type() == LinkFault.RoundPartitions.class;
     }
 
     /** Expands the faults of a trigger, where {@code at} is optional. */
@@ -286,9 +324,7 @@ public final class FaultExpansion {
         String field = given.isEmpty() ? (isByMachine ? "machines" : NODES) : given.get(0);
         JsonNode value = given.isEmpty() ? TextNode.valueOf(FaultTargets.ALL) : fields.get(field);
         fields.remove(kind.selectors());
-        if (kind.type() == Fault.Overload.class
-                || kind.type() == Trigger.class
-                || kind.type() == LinkFault.RoundPartitions.class) {
+        if (takesAllByDefault(kind)) {
             boolean isUnlisted = given.isEmpty() && !scoped.hasGroup();
             return FaultPlan.of(bind(
                     kind, isUnlisted ? fields : fields.set(NODES, toTree(scoped.read(field, value, false)))));

@@ -372,6 +372,14 @@ final class FaultTargets {
                         : "; or a set such as 0..2, 30%, {count: 2} or rest"));
     }
 
+    /** Returns whether a value asks for zero nodes. A share that only rounds to zero does not. */
+    static boolean isNone(JsonNode value) {
+        if (value.isObject()) {
+            return value.path(value.has(COUNT) ? COUNT : SHARE).asText().matches("0+(\\.0+)?%?");
+        }
+        return value.isArray() ? value.isEmpty() : value.asText().matches("0+(\\.0+)?(%| nodes|%? of .+)");
+    }
+
     static List<JsonNode> items(JsonNode value) {
         List<JsonNode> items = new ArrayList<>();
         if (value.isArray()) {

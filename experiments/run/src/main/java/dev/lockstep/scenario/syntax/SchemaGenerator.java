@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.preset.Presets;
 import dev.lockstep.protocol.Protocol;
@@ -12,6 +13,8 @@ import dev.lockstep.scenario.NodeOverride;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.workload.ClosedLoop;
+import dev.lockstep.workload.OpenLoop;
 import java.time.Duration;
 import java.util.List;
 
@@ -64,8 +67,29 @@ public final class SchemaGenerator {
                 .withObjectProperty("properties")
                 .set(Presets.SETTINGS, settings);
         allowKinds(types.definitions());
+        allowShortFields(properties, types);
         schema.set("$defs", types.definitions());
         return schema;
+    }
+
+    /** Adds what {@link ShortFields} removes. */
+    private static void allowShortFields(ObjectNode properties, TypeSchemas types) {
+        properties
+                .withObject("/network/properties")
+                .<ObjectNode>set("latency", types.of(DurationDistribution.class).put("description", "One-way delay"))
+                .set("roundTrip", types.of(Duration.class).put("description", "Twice the one-way delay"));
+        ObjectNode workload = properties.withObjectProperty(ShortFields.WORKLOAD);
+        ArrayNode forms = workload.putArray("anyOf");
+        forms.addObject().set("$ref", workload.remove("$ref"));
+        ObjectNode form = forms.addObject().put("type", "object").put("additionalProperties", false);
+        form.putObject("not").putArray("required").add(ShortFields.OPEN_LOOP).add(ShortFields.CLOSED_LOOP);
+        ObjectNode fields = form.put("minProperties", 1).putObject("properties");
+        for (String name : ShortFields.namesIn(ShortFields.WORKLOAD)) {
+            JsonNode loop = types.definitions().at("/OpenLoop/properties");
+            fields.set(name, loop.has(name) ? loop.get(name) : loop.at("/operations/anyOf/0/properties/" + name));
+        }
+        fields.set(ShortFields.OPEN_LOOP, types.of(OpenLoop.class));
+        fields.set(ShortFields.CLOSED_LOOP, types.of(ClosedLoop.class));
     }
 
     /** Adds what {@link KindExpansion} removes. */

@@ -82,7 +82,6 @@ class FaultExpansionTest {
                 "crash: {node: [1, 7], at: 1s} | .crash.node=7 must be a node id from 0 to 6",
                 "partition: {at: 1s, groups: [[0], [mars]]} | one of these regions: eu-west-1, us-east-1, us-west-2",
                 "partition: {at: 1s, groups: [0, 1]} | .partition.groups[0]=0 must be a list or a region",
-                "crash: {node: [], at: 1s} | .crash.node=[] must not be empty",
                 "crash: {at: 1s} | .crash.node is missing",
                 "crash: {node: 1, region: eu-west-1, at: 1s} | must not be set together with node",
                 "crash: {node: 1, at: 1s, lasts: 1s, restartAfter: 2s} | must not be set together with restartAfter",
