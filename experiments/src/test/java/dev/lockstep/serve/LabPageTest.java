@@ -69,13 +69,53 @@ class LabPageTest {
         }
     }
 
+    @Test
+    void theFormLeadsWithTheShortFieldsAndKeepsEditsUntilItIsReset() throws Exception {
+        try (LabServer server = new LabServer(new LabServer.Settings("127.0.0.1", 0, null, 1, null), complaint -> {})) {
+            String address = "http://127.0.0.1:" + server.port() + "/";
+            String latency = "field-network.topology.mesh.delay";
+            browser().open(URI.create(address + "#/start/raft-quorums"), DESKTOP, false);
+            await("document.getElementById('field-nodes')");
+            look("form", ".fields", "Network latency, one way", DESKTOP);
+            type(latency, "10ms");
+            type("field-shuffleTies", "true");
+
+            go("#/watch");
+            look("jobs", "h1", "In progress", DESKTOP);
+            go("#/start");
+            assertThat(valueOf(latency)).isEqualTo("10ms");
+            look("kept", "details[open] .changed", "Shuffle ties", DESKTOP);
+
+            browser().open(URI.create(address + "?again#/start"), PHONE, false);
+            assertThat(valueOf(latency)).isEqualTo("10ms");
+            look("reloaded", ".changed", "network.latency", PHONE);
+
+            startAfresh();
+            assertThat(valueOf(latency)).isEqualTo("250us");
+            assertThat(browser().complaints()).isEmpty();
+        }
+    }
+
+    private static String valueOf(String id) throws InterruptedException {
+        await("document.getElementById('" + id + "')");
+        return browser().evaluate("document.getElementById('" + id + "').value").asText();
+    }
+
+    /** Opens the form without the edits of earlier steps. */
+    private static void startAfresh() throws InterruptedException {
+        go("#/start/raft-quorums");
+        await("document.getElementById('field-nodes')");
+        browser().evaluate("document.getElementById('field-nodes').remove()");
+        press("Reset");
+        await("document.getElementById('field-nodes')");
+    }
+
     private static void runThrough(URI address, int width, boolean isDark) throws Exception {
         Browser page = browser();
         page.open(address, width, isDark);
         look("runs", "h1", "Runs", width);
 
-        go("#/start/raft-quorums");
-        await("document.getElementById('field-nodes')");
+        startAfresh();
         type("field-nodes", "0");
         await("document.getElementById('field-nodes-mistake').textContent.includes('nodes=0')");
         look("mistake", "[aria-invalid]", "", width);
@@ -85,8 +125,7 @@ class LabPageTest {
         await("document.querySelector('dd.bad') && document.querySelector('.verdict.bad')");
         look("watched", ".verdict.bad", "latency.p99<1us CROSSED", width);
 
-        go("#/start/raft-quorums");
-        await("document.getElementById('field-duration')");
+        startAfresh();
         type("field-duration", "9000h");
         press("Start");
         await("[...document.querySelectorAll('button')].some(one => one.textContent === 'Stop' && !one.hidden)");
@@ -94,8 +133,7 @@ class LabPageTest {
         await("document.querySelector('dd.warning')");
         look("stopped", "dd.warning", "stopped", width);
 
-        go("#/start/raft-quorums");
-        await("document.getElementById('field-seed')");
+        startAfresh();
         type("field-seed", "2");
         assertThat(page.evaluate(
                                 "[...document.getElementById('field-shuffleTies').options].map(one => one.value).join()")

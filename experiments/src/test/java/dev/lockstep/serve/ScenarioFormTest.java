@@ -49,6 +49,26 @@ class ScenarioFormTest {
     }
 
     @Test
+    void theFormLeadsWithTheShortFieldsThatApplyAndLabelsEveryField() {
+        FieldChoices choices = new FieldChoices(ScenarioSchema.create());
+        ScenarioForm.Fields mesh = ScenarioForm.fields("raft-quorums", choices);
+        ScenarioForm.Fields regions = ScenarioForm.fields("raft-across-regions", choices);
+
+        assertThat(mesh.leading())
+                .extracting(path -> FieldLabels.of(path).path())
+                .startsWith(
+                        "nodes",
+                        "network.latency",
+                        "network.loss",
+                        "workload.rate",
+                        "workload.valueSize",
+                        "workload.readShare");
+        assertThat(regions.leading()).contains("network.loss").noneMatch(path -> path.startsWith("network.topology"));
+        assertThat(mesh.labels().keySet()).isEqualTo(mesh.fields().keySet());
+        assertThat(FieldLabels.of("options.elections.preVote").text()).isEqualTo("Elections: pre vote");
+    }
+
+    @Test
     void aThirdPartyProtocolIsListedWithTheScenarioThatItsRecordedCommandRuns() {
         List<ScenarioForm.Choice> choices = ScenarioForm.scenarios(true);
         ScenarioForm.Checked checked =

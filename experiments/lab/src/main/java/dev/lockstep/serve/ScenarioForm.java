@@ -120,15 +120,29 @@ final class ScenarioForm {
         return scenario.clients() > 0;
     }
 
-    /** The editable fields of a scenario by path, and the allowed values of those that have a fixed set. */
-    record Fields(Map<String, String> fields, Map<String, List<String>> choices) {}
+    /**
+     * The editable fields of a scenario.
+     *
+     * @param fields the values by path
+     * @param choices the allowed values of the fields that have a fixed set
+     * @param leading the paths of the fields to show first
+     */
+    record Fields(
+            Map<String, String> fields,
+            Map<String, List<String>> choices,
+            Map<String, FieldLabels.Label> labels,
+            List<String> leading) {}
 
     static Fields fields(String name, FieldChoices choices) {
         Scenario scenario = entry(name).scenario();
         Map<String, String> fields = new LinkedHashMap<>();
         addFields("", ScenarioTree.of(scenario).toJson(), fields);
         fields.keySet().removeAll(List.of("name", "description", "protocol"));
-        return new Fields(fields, choices.of(scenario.protocol(), fields.keySet()));
+        return new Fields(
+                fields,
+                choices.of(scenario.protocol(), fields.keySet()),
+                Maps.toMap(fields.keySet(), FieldLabels::of),
+                FieldLabels.leading(fields.keySet()));
     }
 
     private static void addFields(String path, JsonNode node, Map<String, String> fields) {

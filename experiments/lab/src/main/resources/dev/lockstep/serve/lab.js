@@ -289,28 +289,46 @@ async function compare(first, second) {
     h("details", {class: "group"}, h("summary", {}, "All metrics"), metrics(figures))];
 }
 
-async function start(wanted) {
+// The edits of the form last as long as the browser's tab. Without storage, they last until the page is reloaded.
+const draft = {scenario: "", edits: {}};
+try { Object.assign(draft, JSON.parse(sessionStorage.getItem("draft"))); } catch (unavailable) { /* start empty */ }
+
+function saveDraft() {
+  try { sessionStorage.setItem("draft", JSON.stringify(draft)); } catch (unavailable) { /* keep it in memory */ }
+}
+
+async function start(wanted = draft.scenario) {
   const {scenarios} = await ask("/api/scenarios");
   const form = h("div", {});
   const about = h("p", {});
   const message = h("p", {class: "mistake", role: "alert"});
   const groupOf = one => one.plugIn ? "Plug-ins" : one.hasLoad ? "With client load" : "Without client load";
   const group = label => h("optgroup", {label}, scenarios.filter(one => groupOf(one) === label).map(one => h("option", {value: one.name}, one.name)));
-  const select = h("select", {id: "scenario", onchange: () => load()}, [...new Set(scenarios.map(groupOf))].map(group));
+  const select = h("select", {id: "scenario", onchange: () => { history.replaceState(null, "", "#/start/" + encodeURIComponent(select.value)); load(); }}, [...new Set(scenarios.map(groupOf))].map(group));
   if (scenarios.some(one => one.name === wanted)) select.value = wanted;
   const go = h("button", {class: "main", onclick: () => send("/api/start")}, "Start");
+  const reset = h("button", {onclick: () => { delete draft.edits[select.value]; load(); }}, "Reset");
   let inputs = new Map();
+  let edits = {};
+  let labels = {};
   let before = {};
   let choices = {};
   let timer = 0;
   function field(path, value, multiline) {
     const id = "field-" + path;
-    const options = choices[path] ? [...new Set([...choices[path], value])].map(one => h("option", {value: one}, one || "not set")) : null;
+    const options = choices[path] ? [...new Set([...choices[path], value, edits[path] ?? value])].map(one => h("option", {value: one}, one || "not set")) : null;
     const input = h(options ? "select" : multiline ? "textarea" : "input", {id, "aria-describedby": id + "-mistake", rows: multiline ? 2 : null, autocomplete: "off", spellcheck: "false",
-      oninput: () => { box.classList.toggle("changed", input.value !== value); clearTimeout(timer); timer = setTimeout(() => send("/api/check"), 300); }}, options);
-    input.value = value;
+      oninput: () => { remember(); clearTimeout(timer); timer = setTimeout(() => send("/api/check"), 300); }}, options);
+    input.value = edits[path] ?? value;
     const mistake = h("p", {class: "mistake", id: id + "-mistake", hidden: true});
-    const box = h("div", {class: "field"}, h("label", {for: id}, path), input, mistake);
+    const label = labels[path];
+    const box = h("div", {class: path in edits ? "field changed" : "field"},
+      h("label", {for: id}, label.text), input, label.path ? h("code", {}, label.path) : null, mistake);
+    function remember() {
+      if (input.value === value) delete edits[path]; else edits[path] = input.value;
+      box.classList.toggle("changed", path in edits);
+      saveDraft();
+    }
     inputs.set(path, {input, mistake});
     return box;
   }
@@ -323,17 +341,23 @@ async function start(wanted) {
     message.textContent = answer.problem ? answer.problem.message : "";
     go.disabled = Boolean(answer.problem);
     if (answer.problem) return form.replaceChildren();
-    const {fields} = answer;
+    const {fields, leading} = answer;
     inputs = new Map();
     before = fields;
     choices = answer.choices;
+    labels = {...answer.labels, seed: {text: "Seed"}, thresholds: {text: "Thresholds"}};
+    edits = draft.edits[name] = draft.edits[name] || {};
+    draft.scenario = name;
+    saveDraft();
     const groups = {};
-    Object.keys(fields).forEach(path => { const top = path.includes(".") ? path.split(".")[0] : ""; (groups[top] = groups[top] || []).push(path); });
+    Object.keys(fields).filter(path => !leading.includes(path)).forEach(path => { const top = path.includes(".") ? path.split(".")[0] : "general"; (groups[top] = groups[top] || []).push(path); });
     form.replaceChildren(
-      h("div", {class: "fields"}, field("seed", "1"), (groups[""] || []).map(path => field(path, fields[path])), field("thresholds", "", true)),
+      h("div", {class: "fields"}, leading.map(path => field(path, fields[path])), field("seed", "1"), field("thresholds", "", true)),
       h("p", {class: "note"}, "Enter one threshold per line, such as latency.p99<50ms. A run that violates one raises an alert; with \"over 5s\" after it, as soon as a window does."),
-      ...Object.entries(groups).filter(([top]) => top !== "").map(([top, paths]) => h("details", {class: "group", open: top === "workload" ? "" : null},
-        h("summary", {}, top), h("div", {class: "fields"}, paths.map(path => field(path, fields[path]))))));
+      ...Object.entries(groups).map(([top, paths]) => h("details", {class: "group", open: paths.some(path => path in edits) ? "" : null},
+        h("summary", {}, top[0].toUpperCase() + top.slice(1).replace(/[A-Z]/g, letter => " " + letter.toLowerCase())),
+        h("div", {class: "fields"}, paths.map(path => field(path, fields[path]))))));
+    if (Object.keys(edits).length > 0) send("/api/check");
   }
   async function send(path) {
     const wish = {scenario: select.value, fields: {}, seed: inputs.get("seed").input.value,
@@ -359,7 +383,7 @@ async function start(wanted) {
     go.disabled = false;
   }
   await load();
-  return [h("h1", {}, "Start a run"), h("div", {class: "tools"}, h("div", {}, h("label", {for: "scenario"}, "Scenario"), select), go), about, message, form];
+  return [h("h1", {}, "Start a run"), h("div", {class: "tools"}, h("div", {}, h("label", {for: "scenario"}, "Scenario"), select), go, reset), about, message, form];
 }
 
 async function jobs() {

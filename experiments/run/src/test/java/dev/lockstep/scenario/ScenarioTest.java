@@ -210,6 +210,9 @@ class ScenarioTest {
                 "{protocol: raft, workload: {openLoop: {rate: {ramp: {from: 1}}}}}",
                 "{protocol: raft, faults: [{crash: {node: 1}}]}",
                 "{protocol: raft, faults: [{crush: {node: 1, at: 1s}}]}",
+                "{protocol: raft, workload: {rate: 5, closedLoop: {}}}",
+                "{protocol: raft, workload: {valueSize: 1KiB, rat: 5}}",
+                "{protocol: raft, network: {latency: 10}}",
                 "{protocol: raft, checks: {watchdog: soon}}"
             })
     void theSchemaAndTheReaderRefuseTheSame(String yaml) {
@@ -221,6 +224,8 @@ class ScenarioTest {
     @ValueSource(
             strings = {
                 "{protocol: raft}",
+                "{protocol: raft, network: {latency: 10ms, loss: 1%}, workload: {rate: 500, valueSize: 1KiB, readShare: 0.9}}",
+                "{protocol: raft, network: {roundTrip: 20ms}, workload: {closedLoop: {}, readShare: 90%}}",
                 "{protocol: raft, checks: {watchdog: null}, randomFaults: {crashes: 9, roleShare: 1}}",
                 "{protocol: raft, network: {topology: {mesh: {delay: 5ms}}, loss: 1}, disk: {fsync: 1ms}}",
                 "{protocol: raft, network: {topology: {regions: {names: [us-east-1], placement: {2: eu-west-1}}}}}",

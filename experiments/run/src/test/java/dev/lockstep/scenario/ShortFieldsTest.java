@@ -111,6 +111,10 @@ class ShortFieldsTest {
             workload: {rate: 5, trace: {csv: a.csv}} | workload.trace.speed
             workload: {rate: 5, keys: 9} | did you mean workload.openLoop.operations.keys
             options: {batchDelay: 1ms} | did you mean options.replication.batchDelay?
+            faultModel: {except: [clocks]} | did you mean clock
+            node: 3 | did you mean nodes
+            workload: {rat: 5} | did you mean rate?
+            workload: {rate: 5, openLoop: {rate: 6}} | remove one of them
             raft: {batchDelay: 1ms} | did you mean options.replication.batchDelay?
             faults: [{crash: {node: 0%, at: 1s, restartAfer: 1s}}] | restartAfter
             faults: [{crash: {node: 1%, at: 1s}}] | must select at least one node

@@ -2,6 +2,7 @@ package dev.lockstep.data;
 
 import com.fasterxml.jackson.databind.JsonMappingException;
 import java.io.Closeable;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** An error in one field, thrown before its path is known. Jackson adds the path as the exception propagates. */
@@ -24,10 +25,21 @@ final class FieldException extends JsonMappingException {
     }
 
     private final transient Kind kind;
+    private final transient @Nullable List<String> known;
 
     FieldException(@Nullable Closeable parser, Kind kind, String message) {
+        this(parser, kind, message, null);
+    }
+
+    private FieldException(@Nullable Closeable parser, Kind kind, String message, @Nullable List<String> known) {
         super(parser, message);
         this.kind = kind;
+        this.known = known;
+    }
+
+    /** Returns the error for a field that is not among the known ones. */
+    static FieldException ofUnknown(Closeable parser, String name, List<String> known) {
+        return new FieldException(parser, Kind.VALUE, Suggestions.isUnknown(name, known), known);
     }
 
     /** Converts the error of a value parser, whose message has the form {@code name=value rule}. */
@@ -41,5 +53,11 @@ final class FieldException extends JsonMappingException {
 
     Kind kind() {
         return kind;
+    }
+
+    /** Returns the fields that are allowed instead, or null unless the field is unknown. */
+    @Nullable
+    List<String> known() {
+        return known;
     }
 }

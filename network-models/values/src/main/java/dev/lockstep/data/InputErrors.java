@@ -123,7 +123,7 @@ final class InputErrors {
         };
     }
 
-    private static String path(JsonMappingException error) {
+    static String path(JsonMappingException error) {
         StringBuilder path = new StringBuilder();
         for (JsonMappingException.Reference step : error.getPath()) {
             if (step.getFieldName() == null) {

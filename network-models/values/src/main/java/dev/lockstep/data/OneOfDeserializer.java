@@ -73,8 +73,7 @@ final class OneOfDeserializer extends StdDeserializer<Object> {
             if (named != null) {
                 return context.readTreeAsValue(tree.get(name), named);
             }
-            throw new FieldException(
-                    parser, FieldException.Kind.VALUE, Suggestions.isUnknown(name, names(handledType())));
+            throw FieldException.ofUnknown(parser, name, names(handledType()));
         } catch (IOException e) {
             throw JsonMappingException.wrapWithPath(e, handledType(), name);
         }

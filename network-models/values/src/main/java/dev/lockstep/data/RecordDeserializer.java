@@ -81,8 +81,7 @@ final class RecordDeserializer extends StdDeserializer<Object> {
         for (Iterator<String> fields = tree.fieldNames(); fields.hasNext(); ) {
             String field = fields.next();
             if (!names.contains(field)) {
-                FieldException unknown =
-                        new FieldException(parser, FieldException.Kind.VALUE, Suggestions.isUnknown(field, names));
+                FieldException unknown = FieldException.ofUnknown(parser, field, names);
                 throw JsonMappingException.wrapWithPath(unknown, handledType(), field);
             }
         }

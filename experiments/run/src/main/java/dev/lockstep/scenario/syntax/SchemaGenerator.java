@@ -82,7 +82,14 @@ public final class SchemaGenerator {
         ArrayNode forms = workload.putArray("anyOf");
         forms.addObject().set("$ref", workload.remove("$ref"));
         ObjectNode form = forms.addObject().put("type", "object").put("additionalProperties", false);
-        form.putObject("not").putArray("required").add(ShortFields.OPEN_LOOP).add(ShortFields.CLOSED_LOOP);
+        ArrayNode conflicts = form.putObject("not").putArray("anyOf");
+        for (String other : List.of(ShortFields.OPEN_LOOP, "rate")) {
+            conflicts
+                    .addObject()
+                    .putArray("required")
+                    .add(ShortFields.CLOSED_LOOP)
+                    .add(other);
+        }
         ObjectNode fields = form.put("minProperties", 1).putObject("properties");
         for (String name : ShortFields.namesIn(ShortFields.WORKLOAD)) {
             JsonNode loop = types.definitions().at("/OpenLoop/properties");

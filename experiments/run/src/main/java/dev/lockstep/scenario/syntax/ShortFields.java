@@ -76,7 +76,7 @@ public final class ShortFields {
                 if (isMoved || !JsonTrees.at(root, move.path()).isMissingNode()) {
                     throw new InvalidInputException(move.text() + " must not be set together with "
                             + (isMoved ? moves.get(0).text() : String.join(".", move.path()))
-                            + ", which sets the same");
+                            + ", which sets the same value; remove one of them");
                 }
                 moves.add(move);
             }
