@@ -23,6 +23,8 @@ class FirstScreenTest {
             delimiter = '|',
             value = {
                 "raft | network: {ordering: DATAGRAM} | round trip, 20 op/s, no faults,",
+                "raft | network: {latency: 17ms} | , 34 ms round trip (17 ms each way),",
+                "raft | network: {latency: 1ms}; network: {latency: 20ms}; network: {latency: 5ms} | , 2 to 40 ms round trip (1 to 20 ms each way),",
                 "raft | network: {loss: 0.1} | trip, 10 % loss over TCP, 20",
                 "pbft | network: {loss: 0.00001, ordering: DATAGRAM} | , 0.001 % loss over UDP,",
                 "swim | network: {loss: 0.1, ordering: DATAGRAM} | , 10 % loss over UDP and TCP,",
