@@ -100,6 +100,23 @@ class OverlayGraphTest {
         assertThat(scenario.notes()).anyMatch(note -> note.endsWith("its file has only 3 ids"));
     }
 
+    @Test
+    void aComparisonSaysThatAScenarioHasNoGraphFile() {
+        List<Scenario> scenarios =
+                List.of(Scenario.fromYaml(rumor("{edgeList: \"0 1\\n1 2\\n2 3\"}")), Scenario.fromYaml(rumor("LINE")));
+        assertThat(SetUpText.of("both", scenarios, Seeds.range(1, 1)))
+                .contains("a graph of 4 nodes and 3 edges or no graph file,");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"8, 3 nodes and 2 edges", "9, 3 nodes and 2 edges", "10, 4 nodes and 3 edges"})
+    void aHeaderSelectsTheColumnsOfAnEdgeListFromRevisionTen(int revision, String graph) {
+        Scenario scenario =
+                Scenario.fromYaml(rumor("{format: EDGES, edgeList: \"n,source,target\\n0,0,1\\n0,1,2\\n0,2,3\"}")
+                        .replace("nodes: 4", "nodes: 4, runtimeRevision: " + revision));
+        assertThat(SetUpText.of("one", List.of(scenario), Seeds.range(1, 1))).contains(graph);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"0 1 3\\n1 2 0\\n2 3 1\\n3 2 0", "target,source\\n0 1,2\\n1;2\\n2 3#"})
     void revisionEightTakesTheFirstTwoColumnsOfEveryFile(String lines) {

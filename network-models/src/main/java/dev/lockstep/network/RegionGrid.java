@@ -15,6 +15,9 @@ final class RegionGrid {
 
     private static final Pattern NUMBER = Pattern.compile("[\\d.,]+");
 
+    private static final Pattern ONE_WAY = Pattern.compile("(^|_)(one_?way|1_?way|owd)");
+    private static final Pattern ROUND_TRIP = Pattern.compile("(^|_)(rtt|round_?trip)");
+
     private final List<Column> columns;
     private final List<Table.Row> rows;
     private final Column sources;
@@ -54,6 +57,12 @@ final class RegionGrid {
     /** Returns the column that contains the source regions. */
     Column sources() {
         return sources;
+    }
+
+    /** Returns whether the corner cell says that the times are one-way delays. */
+    boolean isOneWay() {
+        return ONE_WAY.matcher(sources.base()).find()
+                && !ROUND_TRIP.matcher(sources.base()).find();
     }
 
     String source(Table.Row row) {

@@ -48,6 +48,9 @@ public final class RegionMatrix {
     private final Map<String, Integer> indexes = new LinkedHashMap<>();
     private final List<String> notes;
 
+    /** Whether the table has one-way delays. Each direction is then stored as a round trip of twice its delay. */
+    private final boolean isOneWay;
+
     /** The measurements by {@link #pair}; null for a direction that was not measured. */
     private final @Nullable RoundTrip[] roundTrips;
 
@@ -56,7 +59,8 @@ public final class RegionMatrix {
     private final RecentValues<IntBuffer, Delays> delays = new RecentValues<>();
     private final RecentValues<List<String>, Duration> longestRoundTrips = new RecentValues<>();
 
-    RegionMatrix(String source, RegionNames names, List<RoundTrip> trips, List<String> notes) {
+    RegionMatrix(String source, RegionNames names, List<RoundTrip> trips, List<String> notes, boolean isOneWay) {
+        this.isOneWay = isOneWay;
         this.notes = notes;
         this.source = source;
         this.names = names;
@@ -88,7 +92,8 @@ public final class RegionMatrix {
      * Parses measurements from a string: either lines of {@code from,to,rtt_p50_ms,rtt_p90_ms} under that header, or a
      * grid with a row and a column for each region. See {@link Table} for the accepted table formats. Without a 90th
      * percentile, the round-trip time is constant at the median. A pair measured in only one direction is assumed to be
-     * symmetric, and an unmeasured intra-region round trip is assumed to take 1 ms.
+     * symmetric, and an unmeasured intra-region round trip is assumed to take 1 ms. A grid whose corner cell says
+     * {@code one-way} has one-way delays, each of which counts as a round trip of twice its length.
      *
      * @param source the name to use in error messages
      * @throws InvalidInputException if a line is malformed
@@ -175,8 +180,17 @@ public final class RegionMatrix {
         return longestRoundTrips.get(
                 used,
                 () -> used.stream()
-                        .flatMap(from -> used.stream().map(to -> medianRoundTrip(from, to)))
+                        .flatMap(from -> used.stream().map(to -> thereAndBack(from, to)))
                         .reduce(Duration.ZERO, Comparators::max));
+    }
+
+    private Duration thereAndBack(String from, String to) {
+        Duration there = medianRoundTrip(from, to);
+        return isOneWay ? there.plus(medianRoundTrip(to, from)).dividedBy(2) : there;
+    }
+
+    boolean isOneWay() {
+        return isOneWay;
     }
 
     private Distribution oneWayNanos(int from, int to) {

@@ -24,9 +24,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Parses inter-region measurements. The input is either a list with one line per pair, or a grid whose cells are median
- * round-trip times from the row's region to the column's.
+ * round-trip times from the row's region to the column's, or one-way delays if its corner cell says so.
  */
 final class RegionTable {
+
+    /** Ends a text that is read without {@code RuntimeFeature.ONE_WAY_TABLES}. A topology does not know its revision. */
+    static final String REVISION_NINE = "\n# read as in runtime revision 9\n";
 
     private static final List<String> FROM = List.of("from", "source", "src", "from_region", "source_region");
     private static final List<String> TO =
@@ -59,13 +62,24 @@ final class RegionTable {
     private final List<Integer> zeros = new ArrayList<>();
     private final List<Integer> withoutP90 = new ArrayList<>();
 
-    private RegionTable() {}
+    private final boolean isOld;
+    private boolean isOneWay;
+
+    private RegionTable(boolean isOld) {
+        this.isOld = isOld;
+    }
 
     /** Parses all measurements. Throws in the same cases as {@link RegionMatrix#parse}. */
-    static RegionMatrix parse(NamedText text) {
+    static RegionMatrix parse(NamedText marked) {
+        boolean isOld = marked.text().endsWith(REVISION_NINE);
+        NamedText text = isOld
+                ? new NamedText(
+                        marked.source(),
+                        marked.text().substring(0, marked.text().length() - REVISION_NINE.length()))
+                : marked;
         List<Table> tables = Table.openAll(
                 text, (columns, below) -> isList(columns) || RegionGrid.find(columns, below) != null, RULE);
-        RegionTable reader = new RegionTable();
+        RegionTable reader = new RegionTable(isOld);
         for (Table table : tables) {
             if (isList(table.columns())) {
                 reader.readList(table);
@@ -78,7 +92,7 @@ final class RegionTable {
         }
         reader.noteLines(reader.zeros, "a time of 0 between two regions is read as not measured");
         reader.noteLines(reader.withoutP90, "a pair without a p90 has a constant delay");
-        return new RegionMatrix(text.source(), reader.names, reader.trips, List.copyOf(reader.notes));
+        return new RegionMatrix(text.source(), reader.names, reader.trips, List.copyOf(reader.notes), reader.isOneWay);
     }
 
     private static boolean isList(List<Column> columns) {
@@ -119,8 +133,8 @@ final class RegionTable {
         noteIgnored(table, read);
         TableNumbers numerals = TableNumbers.of(table, read.subList(2, read.size()));
         long assumed = median.unitNanos() != 0 ? median.unitNanos() : ONE_MILLI_NANOS;
-        Times medians = new Times(table, numerals, median, median.unitNanos(), assumed);
-        Times p90s = p90 == null ? null : new Times(table, numerals, p90, p90.unitNanos(), assumed);
+        Times medians = new Times(table, numerals, median, median.unitNanos(), assumed, false);
+        Times p90s = p90 == null ? null : new Times(table, numerals, p90, p90.unitNanos(), assumed, false);
         for (Table.Row row : table) {
             String source = row.cells().get(from.index());
             String destination = row.cells().get(to.index());
@@ -152,6 +166,12 @@ final class RegionTable {
             }
         }
         TableNumbers numerals = TableNumbers.of(table, columns);
+        boolean hasOneWayCells = grid.isOneWay() && !isOld;
+        isOneWay |= hasOneWayCells;
+        if (grid.isOneWay() && isOld) {
+            notes.add("the measurements are headed " + grid.sources().name()
+                    + ", but runtime revisions before 10 read them as round-trip times");
+        }
         RegionNames seen = new RegionNames();
         for (Column column : columns) {
             String to = grid.destination(column);
@@ -159,7 +179,7 @@ final class RegionTable {
                 throw table.invalidHeader("must not repeat the column for " + column.name());
             }
             seen.add(to);
-            Times medians = new Times(table, numerals, column, grid.unitNanos(column), ONE_MILLI_NANOS);
+            Times medians = new Times(table, numerals, column, grid.unitNanos(column), ONE_MILLI_NANOS, hasOneWayCells);
             rows.forEach(row -> add(row, names.add(grid.source(row)), names.add(to), medians, null));
         }
     }
@@ -194,7 +214,7 @@ final class RegionTable {
         trips.add(new RoundTrip(from, to, median, p90));
     }
 
-    /** Returns the duration in a cell, or null if the cell marks a missing measurement. */
+    /** Returns the round-trip time for a cell, or null if the cell marks a missing measurement. */
     private @Nullable Duration time(Table.Row row, Times times) {
         String cell = row.cells().get(times.column.index());
         if (MISSING_MARKERS.contains(cell.toLowerCase(Locale.ROOT))) {
@@ -207,10 +227,11 @@ final class RegionTable {
             throw times.refused(row, TIME);
         }
         if (times.unitNanos == 0 && nanos.signum() > 0 && !TableNumbers.hasUnit(cell)) {
-            notes.add("the measurements have values without a unit: assuming round-trip times in "
+            notes.add("the measurements have values without a unit: assuming "
+                    + (times.isOneWay ? "one-way delays" : "round-trip times") + " in "
                     + Column.unitName(unit));
         }
-        return Duration.ofNanos(Math.round(nanos.doubleValue()));
+        return Duration.ofNanos(Math.round(nanos.doubleValue()) * (times.isOneWay ? 2 : 1));
     }
 
     private void noteIgnored(Table table, List<Column> read) {
@@ -233,8 +254,10 @@ final class RegionTable {
      *
      * @param unitNanos the unit that the table states for the column, or 0 if it states none
      * @param assumedNanos the unit to use if none is stated
+     * @param isOneWay whether a cell is half of a round trip
      */
-    private record Times(Table table, TableNumbers numerals, Column column, long unitNanos, long assumedNanos) {
+    private record Times(
+            Table table, TableNumbers numerals, Column column, long unitNanos, long assumedNanos, boolean isOneWay) {
 
         String text(Table.Row row) {
             return column.name() + "=" + row.cells().get(column.index());

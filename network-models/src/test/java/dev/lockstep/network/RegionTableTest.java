@@ -145,6 +145,20 @@ class RegionTableTest {
                 .startsWith("region useast1 is read as us-east-1 (built-in AWS");
     }
 
+    @ParameterizedTest
+    @CsvSource({"one-way (ms), 10", "One way latency, 10", "OWD [ms], 10", "RTT (ms), 5", "RTT (not one-way), 5"})
+    void theCornerCellSaysWhetherTimesAreOneWay(String corner, int millis) {
+        RegionMatrix matrix = parse(corner + ",a,b/a,,10/b,30,/");
+        assertThat(matrix.oneWay("a", "b").nanos().mean()).isEqualTo(millis * 1e6);
+        assertThat(matrix.oneWay("b", "a").nanos().mean()).isEqualTo(millis * 3e6);
+    }
+
+    @Test
+    void theRoundTripOfOneWayDelaysIsTheSumOfBothDirections() {
+        assertThat(parse("one-way (ms),a,b/a,,10/b,30,/").longestRoundTrip(new int[] {0, 1}))
+                .isEqualTo(Duration.ofMillis(40));
+    }
+
     @Test
     void regionsOfOtherCloudsAreFoundByTheirLetters() {
         RegionMatrix matrix = parse("from,to,rtt_ms/East US,West Europe,80/us-east1,us-east-1,3/");

@@ -15,6 +15,12 @@ import org.jspecify.annotations.Nullable;
 
 /** The graph in a user's file, with its ids mapped to the nodes of a cluster. */
 final class GraphFile {
+    /**
+     * Ends a text that is read without {@code RuntimeFeature.DECLARED_GRAPH_COLUMNS}. The text carries this because
+     * options are validated, and graphs cached, without a revision.
+     */
+    static final String REVISION_NINE = "# read as in runtime revision 9\n";
+
     private static final Pattern OTHER_FORMAT = Pattern.compile("(?im)^[ \\t\ufeff]*(?:"
             + "(?<GraphML><[?!a-z])|(?<JSON>[\\[{]\\s*[\\[{\"'\\d])|(?<GML>graph\\s*\\[)"
             + "|(?<DOT>(strict )?(di)?graph\\b[^\\n{]*\\s*\\{\\s*[^\\s}'])|(?<Pajek>\\*vertices)"
@@ -42,13 +48,20 @@ final class GraphFile {
      */
     GraphFile(String text, @Nullable Format format, int nodes) {
         this.nodes = nodes;
-        rejectOtherFormats(text);
-        GraphLines lines = new GraphLines(text, format == Format.EDGES);
-        if (lines.rows().isEmpty()) {
+        boolean isOld = text.endsWith(REVISION_NINE);
+        if (format == null) {
+            rejectOtherFormats(text);
+        }
+        GraphLines split = new GraphLines(
+                isOld ? text.substring(0, text.length() - REVISION_NINE.length()) : text, format == Format.EDGES);
+        if (split.rows().isEmpty()) {
             throw noEdges();
         }
+        GraphLines lines = isOld ? split : GraphLayout.withFittingSeparator(split, nodes);
         if (format == null) {
             detectAndRead(lines);
+        } else if (format == Format.EDGES && !isOld) {
+            read(GraphLayout.ofEdges(lines), true);
         } else {
             read(GraphLayout.of(lines.rows(), format), true);
         }
@@ -68,8 +81,8 @@ final class GraphFile {
                 separateSides();
             }
         } else {
-            GraphLayout layout = GraphLayout.detect(lines);
-            read(layout, false);
+            GraphLayout layout = GraphLayout.detect(lines, nodes);
+            read(layout, layout.hasNamedIds());
             rejectSkippedNames(lines, layout);
             if (layout.headings().isEmpty() && layout.target() != GraphLayout.ALL_OTHERS) {
                 checkFirstEdge(layout.rows().get(0));
@@ -97,7 +110,8 @@ final class GraphFile {
 
     private static void rejectOtherFormats(String text) {
         Matcher other = OTHER_FORMAT.matcher(text);
-        if (other.find()) {
+        // Below a header, a line such as "[2001:db8::1]:80,a" is an edge.
+        if (other.find() && !GraphLayout.hasHeader(new GraphLines(text.substring(0, other.start()), false))) {
             String name = OTHER_FORMATS.stream()
                     .filter(group -> other.group(group) != null)
                     .findFirst()
@@ -149,15 +163,14 @@ final class GraphFile {
         IntStream.rangeClosed(1, size).forEach(id -> lists.add(List.of(Integer.toString(id))));
     }
 
-    private void read(GraphLayout layout, boolean mayMixIds) {
+    /** Reads the ids, which may be any text if a format or a header has declared where they are. */
+    private void read(GraphLayout layout, boolean isDeclared) {
         long whole = 0;
         long numbers = 0;
         long all = 0;
         for (Row row : layout.rows()) {
             List<String> ids = layout.ids(row);
-            if (ids.isEmpty() || !ids.stream().allMatch(NodeLabels::isLabel)) {
-                throw row.invalid("must have two node ids. " + GraphLines.FORMS);
-            }
+            requireIds(row, ids, isDeclared);
             whole += ids.stream().filter(NodeLabels::isWhole).count();
             numbers += ids.stream()
                     .filter(id -> NodeLabels.isWhole(id) || NodeLabels.isNumber(id))
@@ -169,7 +182,7 @@ final class GraphFile {
             throw noEdges();
         } else if (whole == all) {
             lists.replaceAll(ids -> ids.stream().map(NodeLabels::canonical).toList());
-        } else if (2 * numbers >= all && !mayMixIds) {
+        } else if (2 * numbers >= all && !isDeclared) {
             throw layout.rows().stream()
                     .filter(row -> !layout.ids(row).stream().allMatch(NodeLabels::isWhole))
                     .findFirst()
@@ -179,6 +192,21 @@ final class GraphFile {
         }
         if (!layout.ignoredColumns().isEmpty()) {
             notes.add("the graph ignores these columns of its file: " + String.join(", ", layout.ignoredColumns()));
+        }
+    }
+
+    private static void requireIds(Row row, List<String> ids, boolean isDeclared) {
+        if (ids.isEmpty() || ids.contains("")) {
+            throw row.invalid("must have two node ids. " + GraphLines.FORMS);
+        }
+        for (String id : ids) {
+            if (!isDeclared && !NodeLabels.isLabel(id)) {
+                throw row.invalid("must have two node ids. If '" + id + "' is one, set the graph's format or add the"
+                        + " header 'source target'. " + GraphLines.FORMS);
+            } else if (NodeLabels.isFragment(id) && !row.text().contains('"' + id + '"')) {
+                throw row.invalid("must have two node ids. If '" + id + "' is one or a part of one, quote the id. "
+                        + GraphLines.FORMS);
+            }
         }
     }
 

@@ -55,18 +55,54 @@ record GraphLayout(List<String> headings, List<Row> rows, int source, int target
                 format == Format.EDGES ? 1 : ALL_OTHERS);
     }
 
-    /** Returns the only layout that fits the lines. */
-    static GraphLayout detect(GraphLines lines) {
+    /** Returns the layout of an edge list, whose header may name other columns than the first two. */
+    static GraphLayout ofEdges(GraphLines lines) {
         List<Row> rows = lines.rows();
         Row named = namedHeader(lines);
         if (named != null) {
-            List<Row> below =
-                    rows.stream().filter(row -> row.number() > named.number()).toList();
+            IdColumns ids = idColumns(named);
+            boolean followsTitles = named.number() > rows.get(0).number();
+            if (followsTitles ? !recursAsId(named, rows, ids.source, ids.target) : ids.source + ids.target > 1) {
+                return withHeader(named, below(named, rows), ids.source, ids.target);
+            }
+        }
+        return of(rows, Format.EDGES);
+    }
+
+    /** Returns the lines as split at the only separator that agrees with their header, or else with the number of nodes. */
+    static GraphLines withFittingSeparator(GraphLines lines, int nodes) {
+        GraphLines spaced = lines.splitAtSpaces();
+        if (spaced == null) {
+            return lines;
+        }
+        Row first = spaced.rows().get(0);
+        if (namesIds(lines.rows().get(0))) {
+            return first.cells().equals(lines.rows().get(0).cells()) ? spaced : lines;
+        }
+        Set<String> ids = idsIn(lines.rows(), 0, 1);
+        Set<String> spacedIds = idsIn(spaced.rows(), 0, 1);
+        if (Math.max(ids.size(), spacedIds.size()) <= nodes && !ids.equals(spacedIds)) {
+            throw first.invalid("may be separated by spaces or by punctuation: quote the names, or add a header that"
+                    + " names every column, such as 'source target weight'");
+        }
+        return spacedIds.size() < ids.size() ? spaced : lines;
+    }
+
+    /** Returns whether a line or a comment names the columns of an edge's ids. */
+    static boolean hasHeader(GraphLines lines) {
+        return Stream.concat(lines.rows().stream(), lines.comments().stream()).anyMatch(GraphLayout::namesIds);
+    }
+
+    /** Returns the only layout that fits the lines and a cluster of this many nodes. */
+    static GraphLayout detect(GraphLines lines, int nodes) {
+        List<Row> rows = lines.rows();
+        Row named = namedHeader(lines);
+        if (named != null) {
             IdColumns ids = idColumns(named);
             if (named.number() > rows.get(0).number()) {
                 requireNoEdge(named, rows, ids.source, ids.target);
             }
-            return withHeader(named, below, ids.source, ids.target);
+            return withHeader(named, below(named, rows), ids.source, ids.target).requireNoIndex(nodes);
         }
         if (rows.stream().allMatch(row -> row.cell(0).endsWith(":")) || isAdjacencyList(rows)) {
             return new GraphLayout(List.of(), rows, 0, ALL_OTHERS);
@@ -76,7 +112,7 @@ record GraphLayout(List<String> headings, List<Row> rows, int source, int target
             throw first.invalid("begins an adjacency matrix. " + GraphLines.FORMS);
         }
         if (!isHeaderOfNumbers(rows) && !first.cell(0).isEmpty()) {
-            requireNoFurtherIds(rows);
+            requireNoFurtherIds(rows, nodes);
             return new GraphLayout(List.of(), rows, 0, 1);
         }
         if (isAdjacencyList(rest(rows))) {
@@ -89,9 +125,9 @@ record GraphLayout(List<String> headings, List<Row> rows, int source, int target
         }
         if (source == 0) {
             requireNoEdge(first, rows, 0, 1);
-            requireNoFurtherIds(rest(rows));
+            requireNoFurtherIds(rest(rows), nodes);
         }
-        return withHeader(first, rest(rows), source, source + 1);
+        return withHeader(first, rest(rows), source, source + 1).requireNoIndex(nodes);
     }
 
     /** Returns the ids in a row: a node, and then its neighbours. */
@@ -105,6 +141,11 @@ record GraphLayout(List<String> headings, List<Row> rows, int source, int target
         }
         ids.removeIf(String::isEmpty);
         return ids;
+    }
+
+    /** Returns whether the header names the columns of an edge's ids. */
+    boolean hasNamedIds() {
+        return namesIds(new Row(0, "", headings));
     }
 
     /** Returns the headings, or else the numbers, of the columns that have no ids. */
@@ -122,14 +163,18 @@ record GraphLayout(List<String> headings, List<Row> rows, int source, int target
                 throw row.invalid("repeats the header: remove it");
             }
         }
-        if (width(below) > header.size()) {
-            if (source + target > 1) {
-                throw header.invalid("must have a heading for each of the " + width(below) + " columns");
-            }
-            // R and pandas may give the index no heading.
-            requireNoFurtherIds(below);
+        if (width(below) > header.size() && source + target > 1) {
+            throw header.invalid("must have a heading for each of the " + width(below) + " columns");
         }
         return new GraphLayout(header.cells(), below, source, target);
+    }
+
+    /** R and pandas may give the index no heading. */
+    private GraphLayout requireNoIndex(int nodes) {
+        if (width(rows) > headings.size()) {
+            requireNoFurtherIds(rows, nodes);
+        }
+        return this;
     }
 
     private static void requireNoEdge(Row header, List<Row> rows, int source, int target) {
@@ -289,8 +334,11 @@ record GraphLayout(List<String> headings, List<Row> rows, int source, int target
         return cell.isEmpty() || value == 0 || value == 1;
     }
 
-    /** Rejects rows whose further columns may be ids: those of an adjacency list, or of an edge that follows an index. */
-    private static void requireNoFurtherIds(List<Row> rows) {
+    /**
+     * Rejects rows whose further columns may be ids: those of an adjacency list, or of an edge that follows an index.
+     * They are none if only the first two columns fit the number of nodes.
+     */
+    private static void requireNoFurtherIds(List<Row> rows, int nodes) {
         List<Row> wide = rows.stream().filter(row -> row.size() > 2).toList();
         boolean mayBeIds = wide.stream()
                 .allMatch(row -> NodeLabels.isLabel(row.cell(2))
@@ -307,10 +355,19 @@ record GraphLayout(List<String> headings, List<Row> rows, int source, int target
                             "begins a METIS file: remove this line and any weights, and begin each other line with its node's id, from 1. "
                                     + GraphLines.FORMS);
         }
-        if (!NodeLabels.isWhole(wide.get(0).cell(1)) && isApart(rows, 1, 0)) {
+        boolean fitsAsEdges = idsIn(rows, 0, 1).size() <= nodes;
+        if (!NodeLabels.isWhole(wide.get(0).cell(1))
+                && isApart(rows, 1, 0)
+                && (!fitsAsEdges || idsIn(rows, 0, 2).size() <= nodes)) {
             throw wide.get(0)
                     .invalid("may have a relation between its two ids: add a header that names every column,"
                             + " such as 'source type target'");
+        }
+        boolean fitsAsLists =
+                idsIn(rows, IntStream.range(0, width(rows)).toArray()).size() <= nodes;
+        boolean fitsAfterIndex = wide.size() == rows.size() && idsIn(rows, 1, 2).size() <= nodes;
+        if (fitsAsEdges && !fitsAsLists && !fitsAfterIndex) {
+            return;
         }
         // In a list of contacts, a time comes first.
         if (isRagged || firstIsKey || (values(rows, 0).size() > 1 && isApart(rows, 0, 1))) {
@@ -330,6 +387,20 @@ record GraphLayout(List<String> headings, List<Row> rows, int source, int target
 
     private static Set<String> values(List<Row> rows, int column) {
         return rows.stream().map(row -> row.cell(column)).collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    /** Returns the distinct ids in some columns, which are in ascending order. */
+    private static Set<String> idsIn(List<Row> rows, int... columns) {
+        return rows.stream()
+                .flatMap(row ->
+                        IntStream.of(columns).takeWhile(i -> i < row.size()).mapToObj(row::cell))
+                .filter(cell -> !cell.isEmpty())
+                .map(NodeLabels::canonical)
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    private static List<Row> below(Row header, List<Row> rows) {
+        return rows.stream().filter(row -> row.number() > header.number()).toList();
     }
 
     private static List<Row> rest(List<Row> rows) {

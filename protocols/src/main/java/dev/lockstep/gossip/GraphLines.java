@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Splits the text of a graph into rows of cells and comments. Unlike the CSV reader of scenarios, whose module protocols cannot use, it keeps
@@ -32,6 +33,8 @@ final class GraphLines {
 
     private final List<Row> rows = new ArrayList<>();
     private final List<Row> comments = new ArrayList<>();
+    private final List<String> lines;
+    private final boolean beginWithIds;
     private final char separator;
 
     /** A line, whose number counts from 1. Its last cell is not empty. */
@@ -57,10 +60,18 @@ final class GraphLines {
      * @param beginWithIds whether the ids are known to come first, so that any separator may stand between two numbers
      */
     GraphLines(String text, boolean beginWithIds) {
-        List<String> lines = Normalizer.normalize(BLANK.matcher(text).replaceAll(" "), Normalizer.Form.NFC)
-                .lines()
-                .toList();
-        separator = separatorOf(lines);
+        this(
+                Normalizer.normalize(BLANK.matcher(text).replaceAll(" "), Normalizer.Form.NFC)
+                        .lines()
+                        .toList(),
+                beginWithIds,
+                null);
+    }
+
+    private GraphLines(List<String> lines, boolean beginWithIds, @Nullable Character knownSeparator) {
+        this.lines = lines;
+        this.beginWithIds = beginWithIds;
+        separator = knownSeparator == null ? separatorOf(lines) : knownSeparator;
         for (int i = 0; i < lines.size(); i++) {
             String line = lines.get(i);
             if (isComment(line)) {
@@ -92,6 +103,29 @@ final class GraphLines {
     /** Returns whether something other than spaces separates the cells. */
     boolean isDelimited() {
         return separator != ' ';
+    }
+
+    /**
+     * Returns the lines split at spaces, if the separator may instead be a part of names such as {@code Reno,NV}: only
+     * spaces give a regular table. Otherwise returns null.
+     */
+    @Nullable
+    GraphLines splitAtSpaces() {
+        if (Character.isWhitespace(separator)
+                || !rows.stream().allMatch(row -> row.text.chars().anyMatch(Character::isWhitespace))
+                || (isRegular() && rows.stream().allMatch(row -> row.text.indexOf(separator) >= 0))) {
+            return null;
+        }
+        GraphLines spaced = new GraphLines(lines, beginWithIds, ' ');
+        String mark = String.valueOf(separator);
+        boolean isWithinNames = spaced.rows.stream()
+                .allMatch(row -> row.size() > 1
+                        && row.cells.stream().noneMatch(cell -> cell.startsWith(mark) || cell.endsWith(mark)));
+        return isWithinNames && spaced.isRegular() ? spaced : null;
+    }
+
+    private boolean isRegular() {
+        return rows.stream().mapToInt(Row::size).distinct().count() == 1;
     }
 
     private static boolean isComment(String line) {

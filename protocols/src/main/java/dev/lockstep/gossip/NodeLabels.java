@@ -19,6 +19,9 @@ final class NodeLabels {
     /** Brackets and the like belong to the syntax of other formats. */
     private static final Pattern NAME = Pattern.compile("(?=.*[\\p{L}\\p{N}])[^\\[{<(*][^=]*");
 
+    /** What remains of an arrow, or of a name such as {@code (0, 1)} that was split at its comma. */
+    private static final Pattern FRAGMENT = Pattern.compile("[^\\p{L}\\p{N}]*|\\([^)]*|\\[[^\\]]*|\\{[^}]*|<[^>]*");
+
     private NodeLabels() {}
 
     static boolean isWhole(String cell) {
@@ -33,6 +36,11 @@ final class NodeLabels {
 
     static boolean isLabel(String cell) {
         return isDigits(cell) || NAME.matcher(cell).matches();
+    }
+
+    /** Returns whether a cell has no letter or digit, or begins with a bracket that it does not close. */
+    static boolean isFragment(String cell) {
+        return !isDigits(cell) && FRAGMENT.matcher(cell).matches();
     }
 
     /** Returns the one spelling of a whole number, or else the cell. */

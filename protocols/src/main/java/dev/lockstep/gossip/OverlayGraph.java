@@ -95,7 +95,7 @@ public record OverlayGraph(
 
     /** The meaning of a line of {@code edgeList}. */
     public enum Format {
-        /** The first two columns are an edge, and any others are ignored. */
+        /** A line is an edge: the columns that a header names as its ids, or else the first two. */
         EDGES,
         /** A node is followed by all its neighbours. */
         ADJACENCY_LIST

@@ -85,6 +85,11 @@ class GraphFileTest {
             3 | id,peer,latency/0,1,2/0,2,1                         | 0-1 0-2         | file: latency
             3 | row,col,data/0,1,1/0,2,1                            | 0-1 0-2         | file: data
             3 | from,to,cost/a,5" disk,1/b,5" disk,2                | 0-1 0-2         | file: cost
+            3 | 0 1 20/1 2 35/2 0 80                                | 0-1 0-2 1-2     | column 3
+            3 | source,target/[::1]:80,a/a,Yg==                     | 0-2 1-2         | 'Yg==' is node 0
+            3 | source,target/"(0, 0)","(0, 1)"/"(0, 1)",7          | 0-2 1-2         | '7' is node 0
+            3 | a,x b,x 1/b,x c 2/c a,x 3                           | 0-1 0-2 1-2     | 'a,x' is node 0
+            9 | source target weight/a,x b,x 1/b,x c,x 2            | 0-1 1-2         | 'a,x' is node 0
             3 | 0,1/0,2/1,2                                         | 0-1 0-2 1-2     | pandas
             3 | 0.000000000e+00 1.000000000e+00/1.0 2.0             | 0-1 1-2         |
             """, quoteCharacter = '`')
@@ -129,6 +134,9 @@ class GraphFileTest {
             from,to,note/a,b,"slow/old, cheap"/b,c,new      | line breaks
             a pp b/a pp c/b pd c                            | source type target
             #REF!,2/1,3/2,3                                 | spreadsheet error
+            a,x b,x 1/b,x c 2/c a,x 3                       | spaces or by punctuation
+            0 1 5/1 2 6/2 0 7                               | format to EDGES or ADJACENCY_LIST
+            a Yg==/Yg== c                                   | set the graph's format or add the header
             1 2/2 1.000                                     | whole numbers
             """)
     void aForeignOrAmbiguousFileIsRejectedWithTheRemedy(String text, String message) {
@@ -140,6 +148,26 @@ class GraphFileTest {
         OverlayGraph graph = graph("0 1 2/1 2 3");
         assertThat(edges(graph.withFormat(Format.EDGES), 4)).isEqualTo("0-1 1-2");
         assertThat(edges(graph.withFormat(Format.ADJACENCY_LIST), 4)).isEqualTo("0-1 0-2 1-2 1-3");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            [::1]:80 a/a enode:b?port=1          | 0-1 1-2
+            ,source,target/0,0,1/1,0,2           | 0-1 0-2
+            My overlay/w;from;to/7;0;1/7;0;2     | 0-1 0-2
+            source target/0 1 2/1 2 0            | 0-1 1-2
+            """)
+    void withAFormatIdsAreAnyTextInTheColumnsThatTheHeaderNames(String text, String edges) {
+        assertThat(edges(graph(text).withFormat(Format.EDGES), 3)).isEqualTo(edges);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"(0, 0) (0, 1) {}/(0, 1) (1, 1) {}", "0 -> 1/1 -> 2", "[[0,1],[1,2]]"})
+    void aFormatDoesNotTurnPiecesOfSyntaxIntoIds(String text) {
+        assertThatThrownBy(() -> Adjacency.of(graph(text).withFormat(Format.EDGES), 8))
+                .hasMessageContaining("quote the id");
     }
 
     @Test

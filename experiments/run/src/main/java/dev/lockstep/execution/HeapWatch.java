@@ -13,7 +13,7 @@ public final class HeapWatch implements AutoCloseable {
 
     /** The likely causes if simulating a scenario exhausts the heap. */
     public static final String SCENARIO_CAUSES = "an open-loop rate above the cluster's capacity, whose backlog keeps"
-            + " growing, a partition of a large cluster, the memory that the code under test keeps, or too many nodes, clients, groups, preloaded records or trace lines";
+            + " growing, a partition of a large cluster, the memory that the code under test keeps, or too many nodes, clients, groups, preloaded records, trace lines or edges of a graph";
 
     private static final long SAMPLE_MILLIS = 250;
     private static final long MIN_WINDOW_MILLIS = 2_500;

@@ -9,6 +9,8 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.node.RecordClass;
 import dev.lockstep.node.RuntimeFeature;
 import java.lang.reflect.RecordComponent;
+import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The overlay graph that a scenario reads from a file or from inline lines. */
@@ -16,6 +18,12 @@ import org.jspecify.annotations.Nullable;
 public final class GraphFiles {
 
     private GraphFiles() {}
+
+    /** Returns how to describe each of some scenarios, which mentions a missing graph file if another has one. */
+    public static Function<Scenario, String> describer(List<Scenario> scenarios) {
+        String none = scenarios.stream().anyMatch(scenario -> find(scenario.options()) != null) ? "no graph file" : "";
+        return scenario -> find(scenario.options()) == null ? none : describe(scenario);
+    }
 
     /** Describes the graph that was read, or returns the empty string if there is none. */
     public static String describe(Scenario scenario) {
@@ -28,22 +36,24 @@ public final class GraphFiles {
                 + NumberFormats.counted(read.edges(), "edge");
     }
 
-    /** Returns the options that a scenario runs with. Older revisions take the first two columns of every file. */
+    /** Returns the options that a scenario runs with. Older revisions read a file as their release did. */
     static Record optionsOf(Scenario scenario) {
-        return RuntimeFeature.DETECTED_GRAPH_FORMATS.isIn(scenario.effectiveRevision())
+        int revision = scenario.effectiveRevision();
+        return RuntimeFeature.DECLARED_GRAPH_COLUMNS.isIn(revision)
                 ? scenario.options()
-                : asEdges(scenario.options());
+                : asIn(revision, scenario.options());
     }
 
-    private static Record asEdges(Record value) {
+    private static Record asIn(int revision, Record value) {
         if (value instanceof OverlayGraph graph) {
-            return graph.edgeList() != null && graph.format() == null
-                    ? graph.withFormat(OverlayGraph.Format.EDGES)
-                    : graph;
+            boolean takesFirstColumns = !RuntimeFeature.DETECTED_GRAPH_FORMATS.isIn(revision)
+                    && graph.edgeList() != null
+                    && graph.format() == null;
+            return Adjacency.asInRevisionNine(takesFirstColumns ? graph.withFormat(OverlayGraph.Format.EDGES) : graph);
         }
         RecordComponent component = find(value) == null ? null : holder(value);
         return component != null && RecordClass.value(value, component) instanceof Record inner
-                ? RecordCopy.with(value, component.getName(), asEdges(inner))
+                ? RecordCopy.with(value, component.getName(), asIn(revision, inner))
                 : value;
     }
 

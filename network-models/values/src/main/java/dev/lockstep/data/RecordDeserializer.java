@@ -74,6 +74,10 @@ final class RecordDeserializer extends StdDeserializer<Object> {
             return readFields(
                     context.getNodeFactory().objectNode().set(type.names().get(0), tree), context, base);
         }
+        if (tree.isArray() && handledType() == DurationDistribution.Empirical.class) {
+            // It is no Shorthand, because stored scenarios and their hashes have the field's name.
+            return readShorthand(tree, context);
+        }
         if (!tree.isObject()) {
             throw new FieldException(parser, FieldException.Kind.VALUE, InputErrors.allowed(handledType()));
         }
@@ -264,7 +268,7 @@ final class RecordDeserializer extends StdDeserializer<Object> {
                     ? records.read(empty, context, before)
                     : context.readTreeAsValue(empty, type);
         }
-        if (before != null && ValueModule.isOneOf(component.getType())) {
+        if (before != null && (before.equals("") || ValueModule.isOneOf(component.getType()))) {
             return before;
         }
         throw new FieldException(

@@ -41,6 +41,7 @@ final class DurationDistributionTest {
                 "{gamma: {scale: 1ms, shape: 2.5}} | 2500000",
                 "{weibull: {scale: 1ms, shape: 1}} | 1000000",
                 "{empirical: {samples: [1ms, 2ms, 3ms]}} | 2000000",
+                "{empirical: [1ms, 2ms, 3ms]} | 2000000",
                 "{quantiles: [{probability: 0, value: 0s}, {probability: 1, value: 4ms}]} | 2000000",
                 "{mixture: [{weight: 3, of: 1ms}, {weight: 1, of: 5ms}]} | 2000000"
             })
@@ -73,6 +74,8 @@ final class DurationDistributionTest {
                 "{pareto: {scale: 1ms, shape: x}} | pareto.shape=x must be a number",
                 "{empirical: {samples: []}} | empirical.samples=[] must not be empty",
                 "{empirical: {samples: [1ms, 2]}} | empirical.samples[1]=2 must be a duration",
+                "{empirical: []} | empirical=[] must not be empty",
+                "{empirical: [1ms, 2]} | empirical[1]=2 must be a duration",
                 "{quantiles: []} | quantiles=[] must be points with increasing probabilities",
                 "{mixture: []} | mixture=[] must not be empty",
                 "{mixture: [{weight: 0, of: 1ms}]} | mixture[0].weight=0.0 must be a finite number above 0",

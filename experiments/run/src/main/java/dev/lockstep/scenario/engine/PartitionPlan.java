@@ -30,8 +30,9 @@ final class PartitionPlan {
     PartitionPlan(Scenario scenario) {
         this.scenario = scenario;
         Integer processes = scenario.logicalProcesses();
-        this.cut =
-                processes == null ? null : NetworkCut.of(scenario.network().topology(), scenario.cluster(), processes);
+        this.cut = processes == null
+                ? null
+                : NetworkCut.of(scenario.effectiveNetwork().topology(), scenario.cluster(), processes);
         this.obstacle = isRequested() ? findObstacle() : null;
     }
 
