@@ -26,20 +26,27 @@ final class TrendQueries {
      * The probes of a search are different scenarios, so a search is identified by its first probe. So are trials for which an
      * experiment generates the initial state and faults from each seed. A lower bound is never the best value of a search.
      * Real runs with payloads, without them, and from before they were recorded define resources differently, so each have a trend.
+     * Setting the runtime revision continues a trend, unless a session compares several: their mean would describe none of them.
      */
     private static final String BATCHES = """
         WITH settings AS (
             SELECT DISTINCT scenario_hash,
                 md5(json_merge_patch(content, '{"options": {"initialState": null}, "faults": null}')) AS setting
             FROM scenarios
+        ), labels AS (
+            SELECT run,
+                CASE WHEN count(DISTINCT coalesce(json_extract_string(parameters, 'runtimeRevision'), ''))
+                        OVER (PARTITION BY session, scenario) > 1 THEN parameters
+                    ELSE json_merge_patch(parameters, '{"runtimeRevision": null}') END AS label
+            FROM runs
         ), wanted AS (
             SELECT r.run, r.scenario, r.protocol, r.clock, r.held, r.cpu_seconds, r.events,
                 s.kind IN ('saturate', 'tune', 'diagnose') AS is_search,
                 CASE WHEN is_search THEN json_object('search', s.kind)
-                    WHEN count(DISTINCT coalesce(p.value, -1)) OVER (PARTITION BY r.scenario, r.parameters, r.clock) > 1
-                        THEN json_merge_patch(r.parameters, json_object('payloads',
+                    WHEN count(DISTINCT coalesce(p.value, -1)) OVER (PARTITION BY r.scenario, l.label, r.clock) > 1
+                        THEN json_merge_patch(l.label, json_object('payloads',
                             CASE p.value WHEN 1 THEN 'yes' WHEN 0 THEN 'no' ELSE 'unrecorded' END))
-                    ELSE r.parameters END AS parameters,
+                    ELSE l.label END AS parameters,
                 CASE WHEN is_search THEN arg_min(r.scenario_hash, r.number) OVER (PARTITION BY r.session, r.scenario)
                     WHEN s.kind = 'run' AND count(DISTINCT r.seed) OVER trials = count(*) OVER trials
                         THEN arg_min(r.scenario_hash, r.number) OVER trials
@@ -48,6 +55,7 @@ final class TrendQueries {
                 coalesce(f.value, 0) AS revision
             FROM runs r JOIN sessions s USING (session) LEFT JOIN figures f ON f.run = r.run AND f.name = '$revision'
                 LEFT JOIN figures p ON p.run = r.run AND p.name = '$payloads'
+                JOIN labels l ON l.run = r.run
                 LEFT JOIN settings USING (scenario_hash)
             WHERE $filter
             WINDOW trials AS (PARTITION BY r.session, setting)

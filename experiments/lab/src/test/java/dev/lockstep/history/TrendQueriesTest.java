@@ -171,6 +171,40 @@ class TrendQueriesTest {
                 .contains("downtimeSeconds was redefined");
     }
 
+    @Tag("ci")
+    @Test
+    void settingTheRuntimeRevisionContinuesATrendUnlessASessionComparesRevisions() {
+        record("nodes: 3");
+        recordRevisions(8);
+
+        assertThat(trends("latency.p99")).singleElement().satisfies(trend -> {
+            assertThat(trend.parameters()).isEmpty();
+            assertThat(trend.points().stream().mapToLong(point -> point.runs()).sum())
+                    .isEqualTo(2);
+        });
+
+        recordRevisions(8, 9);
+
+        assertThat(trends("latency.p99"))
+                .extracting(trend -> trend.parameters().getOrDefault("runtimeRevision", "any"))
+                .containsExactlyInAnyOrder("any", "8", "9");
+    }
+
+    private void recordRevisions(int... revisions) {
+        try (Recorder recorder = RecordedRuns.begin(file(), revisions.length)) {
+            for (int revision : revisions) {
+                Scenario scenario = scenario("nodes: 3, runtimeRevision: " + revision);
+                recorder.add(scenario, Map.of("runtimeRevision", String.valueOf(revision)), Runner.run(scenario, 1));
+            }
+        }
+    }
+
+    private static Scenario scenario(String fields) {
+        return ScenarioTree.parse(
+                        "{protocol: raft, duration: 4s, workload: {openLoop: {rate: 50, start: 3s}}, " + fields + "}")
+                .bind();
+    }
+
     private void recordTwoPeriods(String... edits) {
         record("nodes: 3", "nodes: 3");
         HistoryStore.open(file()).close();
@@ -183,10 +217,7 @@ class TrendQueriesTest {
     private void record(String... variants) {
         try (Recorder recorder = RecordedRuns.begin(file(), variants.length)) {
             for (String fields : variants) {
-                Scenario scenario = ScenarioTree.parse(
-                                "{protocol: raft, duration: 4s, workload: {openLoop: {rate: 50, start: 3s}}, " + fields
-                                        + "}")
-                        .bind();
+                Scenario scenario = scenario(fields);
                 recorder.add(scenario, Map.of(), Runner.run(scenario, 1));
             }
         }
