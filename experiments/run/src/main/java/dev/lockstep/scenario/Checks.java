@@ -5,6 +5,7 @@ import dev.lockstep.data.Automatic;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.Quantities;
 import dev.lockstep.data.RecordCopy;
+import dev.lockstep.data.StatedFields;
 import dev.lockstep.data.UnsetFields;
 import dev.lockstep.data.UserClasses;
 import dev.lockstep.host.NodeFailures;
@@ -200,7 +201,7 @@ public record Checks(
 
     /** Returns a copy with the {@code progress} check disabled. */
     public Checks withoutWatchdog() {
-        return RecordCopy.with(this, WATCHDOG, null);
+        return stating(WATCHDOG, null);
     }
 
     /** Returns a copy with every check disabled, but with the same handling of exceptions in nodes. */
@@ -211,7 +212,7 @@ public record Checks(
 
     /** Returns a copy that allows at most {@code longest} without progress while a quorum is available. */
     public Checks withWatchdog(Duration longest) {
-        return RecordCopy.with(this, WATCHDOG, longest);
+        return stating(WATCHDOG, longest);
     }
 
     /**
@@ -219,17 +220,17 @@ public record Checks(
      * {@code longest}.
      */
     public Checks withRecovery(Duration longest) {
-        return RecordCopy.with(this, "recovery", longest);
+        return stating("recovery", longest);
     }
 
     /** Returns a copy that checks linearizability even if the protocol does not claim it. */
     public Checks withLinearizability() {
-        return RecordCopy.with(this, LINEARIZABILITY, true);
+        return stating(LINEARIZABILITY, true);
     }
 
     /** Returns a copy that does not check linearizability even if the protocol claims it. */
     public Checks withoutLinearizability() {
-        return RecordCopy.with(this, LINEARIZABILITY, false);
+        return stating(LINEARIZABILITY, false);
     }
 
     /**
@@ -237,7 +238,7 @@ public record Checks(
      * delivered and handled within {@code longest} once the last fault has healed.
      */
     public Checks withSynchronousHop(Duration longest) {
-        return RecordCopy.with(this, "synchronousHop", longest);
+        return stating("synchronousHop", longest);
     }
 
     /**
@@ -252,7 +253,7 @@ public record Checks(
 
     /** Returns a copy with this liveness check, or without one if it is null. */
     public Checks withLiveness(@Nullable Liveness other) {
-        return RecordCopy.with(this, "liveness", other);
+        return stating("liveness", other);
     }
 
     /**
@@ -260,7 +261,7 @@ public record Checks(
      * virtual time, or 40 seconds on real threads.
      */
     public Checks withLeaks(boolean areChecked) {
-        return RecordCopy.with(this, "leaks", areChecked);
+        return stating("leaks", areChecked);
     }
 
     /** Returns whether {@link #leaks} is set. */
@@ -279,20 +280,24 @@ public record Checks(
         return with(new CustomInvariant(type.getName(), UserClasses.settingsOf(settings)));
     }
 
+    private Checks stating(String field, @Nullable Object value) {
+        return StatedFields.add(this, RecordCopy.with(this, field, value), field);
+    }
+
     private Checks with(CustomInvariant added) {
         List<CustomInvariant> all = new ArrayList<>(custom == null ? List.of() : custom);
         all.add(added);
-        return RecordCopy.with(this, "custom", all);
+        return stating("custom", all);
     }
 
     /** Returns a copy with this check of mutual exclusion, or without one if it is null. */
     public Checks withMutualExclusion(@Nullable MutualExclusion other) {
-        return RecordCopy.with(this, "mutualExclusion", other);
+        return stating("mutualExclusion", other);
     }
 
     /** Returns a copy with this check of delivery, or without one if it is null. */
     public Checks withDelivery(@Nullable Delivery other) {
-        return RecordCopy.with(this, "delivery", other);
+        return stating("delivery", other);
     }
 
     /** Returns whether {@link #custom}, {@link #mutualExclusion} or {@link #delivery} is set. */
@@ -304,7 +309,7 @@ public record Checks(
     /** Returns a copy that takes those three fields and {@link #known} from other checks. */
     @Internal
     public Checks withApplicationChecksOf(Checks other) {
-        return RecordCopy.with(this, "custom", other.custom)
+        return stating("custom", other.custom)
                 .withMutualExclusion(other.mutualExclusion)
                 .withDelivery(other.delivery)
                 .withKnownOf(other);
@@ -313,14 +318,14 @@ public record Checks(
     /** Returns a copy that takes {@link #known} from other checks. */
     @Internal
     public Checks withKnownOf(Checks other) {
-        return RecordCopy.with(this, "known", other.known);
+        return stating("known", other.known);
     }
 
     /** Returns a copy in which this failure is only counted. */
     public Checks withKnown(KnownFailure failure) {
         List<KnownFailure> all = new ArrayList<>(known == null ? List.of() : known);
         all.add(failure);
-        return RecordCopy.with(this, "known", all);
+        return stating("known", all);
     }
 
     static void requireOtherEvent(String field, String event, String otherField, String other) {
@@ -331,7 +336,7 @@ public record Checks(
 
     /** Returns a copy that treats undecided checks as specified. */
     public Checks withUndecided(UndecidedChecks policy) {
-        return RecordCopy.with(this, "undecided", policy);
+        return stating("undecided", policy);
     }
 
     /**
@@ -341,7 +346,7 @@ public record Checks(
      * @throws IllegalArgumentException if {@code restartAfter} is set without {@link NodeFailures#CRASH}
      */
     public Checks withNodeFailures(NodeFailures policy, @Nullable Duration restartAfter) {
-        return new Checks(
+        Checks copy = new Checks(
                 invariants,
                 watchdog,
                 recovery,
@@ -357,5 +362,6 @@ public record Checks(
                 delivery,
                 known,
                 unset);
+        return StatedFields.add(this, copy, "nodeFailures", "restartFailedAfter");
     }
 }

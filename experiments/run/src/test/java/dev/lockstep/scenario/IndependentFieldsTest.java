@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.network.NetworkConfig;
+import dev.lockstep.raft.RaftOptions;
 import dev.lockstep.workload.Workloads;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -67,14 +69,23 @@ class IndependentFieldsTest {
     }
 
     @Test
-    void aLaterWorkloadStatesItsRateEvenIfThatIsTheDefault() {
-        ScenarioBuilder builder =
-                Scenario.builder("raft").set("workload.openLoop.rate", 100).workload(Workloads.openLoop(1_000));
+    void aLaterCallReplacesEarlierAssignmentsEvenWithDefaultValues() {
+        ScenarioBuilder builder = Scenario.builder("raft")
+                .set("workload.openLoop.rate", 100)
+                .set("network.loss", 0.01)
+                .set("options.heartbeatInterval", "20ms")
+                .workload(Workloads.openLoop(1_000))
+                .network(NetworkConfig.defaults())
+                .options(Scenario.builder("raft").build().options());
 
         assertThat(builder.build()).isEqualTo(Scenario.builder("raft").build());
-        assertThat(field(builder.runtimeRevision(8).build(), "workload.openLoop.rate")
-                        .asDouble())
-                .isEqualTo(100);
+        assertThat(field(builder.runtimeRevision(8).build(), "network.loss").asDouble())
+                .isEqualTo(0.01);
+        assertThat(builder.runtimeRevision(null)
+                        .options(RaftOptions.class, same -> same)
+                        .build()
+                        .options())
+                .isEqualTo(Scenario.builder("raft").build().options());
     }
 
     @Test
