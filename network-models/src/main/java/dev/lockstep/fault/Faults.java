@@ -112,9 +112,9 @@ public final class Faults {
         return new OnNode(NodeTarget.of(role));
     }
 
-    /** Targets several nodes by id. */
+    /** Targets several nodes by id. An empty array means {@code "0 nodes"}, on which a fault has no effect. */
     public OnNodes nodes(int... ids) {
-        return new OnNodes(targets(ids));
+        return ids.length == 0 ? nodes("0 nodes") : new OnNodes(targets(ids));
     }
 
     /**

@@ -98,7 +98,7 @@ record GrowthPlan(Scenario base) {
         Duration duration = base.duration().multipliedBy(size.timeFactor);
         Duration start = fraction(duration, FAULT_START);
         Duration lasts = fraction(duration, FAULT_END).minus(start);
-        ScenarioBuilder calm = base.toBuilder()
+        ScenarioBuilder calm = base.frozen().toBuilder()
                 .nodes(nodes)
                 .duration(duration)
                 .network(base.network().withOrdering(links));

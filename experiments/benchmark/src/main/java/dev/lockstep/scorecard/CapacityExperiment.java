@@ -293,7 +293,7 @@ final class CapacityExperiment {
                 .startingAt(schedule.connect())
                 .until(schedule.connect().plus(spread));
         Workload load = Workloads.closedLoop(outstanding).withOperations(mix).startingAt(schedule.loadStart());
-        return cluster.toBuilder()
+        return cluster.frozen().toBuilder()
                 .workload(Workloads.phases(connect, load))
                 .duration(until)
                 .build();

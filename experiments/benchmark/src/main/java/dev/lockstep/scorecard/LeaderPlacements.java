@@ -36,7 +36,7 @@ final class LeaderPlacements {
         }
         Topology rotated =
                 new Topology.Regions(regions.names(), placement, regions.clients(), regions.csv(), regions.links());
-        return scenario.toBuilder()
+        return scenario.frozen().toBuilder()
                 .network(scenario.network().withTopology(rotated))
                 .build();
     }

@@ -77,7 +77,7 @@ final class Trial {
 
     /** Returns a scenario builder for this protocol, named after the experiment. */
     ScenarioBuilder scenario(String experiment) {
-        return contender.scenario().toBuilder().name(contender.name() + "-" + experiment);
+        return contender.scenario().frozen().toBuilder().name(contender.name() + "-" + experiment);
     }
 
     /** Repeats an experiment for each placement of a cluster. A criterion gets their mean, unless one of them lacks it. */

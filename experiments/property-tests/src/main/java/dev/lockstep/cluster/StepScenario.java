@@ -16,7 +16,7 @@ final class StepScenario {
 
     static Scenario of(Scenario scenario) {
         UnsetFields unset = scenario.unset();
-        ScenarioBuilder builder = scenario.toBuilder().checks(checks(scenario));
+        ScenarioBuilder builder = scenario.frozen().toBuilder().checks(checks(scenario));
         if (unset.contains("name")) {
             builder.name(scenario.protocol());
         }

@@ -30,7 +30,7 @@ public enum CryptographyUse {
         }
         ObjectNode free = (ObjectNode) LockstepMapper.yaml().readTree(NO_COSTS);
         ScenarioBuilder builder =
-                scenario.toBuilder().costs(LockstepMapper.yaml().readOver(scenario.costs(), NO_COSTS));
+                scenario.frozen().toBuilder().costs(LockstepMapper.yaml().readOver(scenario.costs(), NO_COSTS));
         List<NodeOverride> overrides = scenario.overrides();
         if (overrides != null) {
             builder.overrides(

@@ -56,8 +56,12 @@ record Shorthand(
                 fields.add(new Field(JsonPointer.compile(path), written.at(path)));
             }
         }
-        Scenario plain = of(bound).fields.isEmpty() ? bound : NONE.on(bound);
+        Scenario plain = forget(bound);
         return fields.isEmpty() ? plain : new Shorthand(fields, plain, file).on(plain);
+    }
+
+    static Scenario forget(Scenario scenario) {
+        return of(scenario).fields.isEmpty() ? scenario : NONE.on(scenario);
     }
 
     private Scenario on(Scenario scenario) {

@@ -57,9 +57,25 @@ class SettingRoutesTest {
             "costs.receiveMessage=50us",
             "options.heartbeatInterval=50ms",
             "options.elections.preVote=true",
-            "checks.linearizability=false");
+            "checks.linearizability=false",
+            "network.latency=10ms",
+            "network.roundTrip=30ms",
+            "workload.rate=500",
+            "workload.valueSize=1KiB",
+            "workload.readShare=0.9",
+            "faults=[{crash: {node: [0, 1], at: 5s, restartAfter: 1s}}, {pause: {node: 2, at: 8s, lasts: 1s}}]",
+            "faults=[{crash: {node: 2, at: 3s, restartAfter: 500ms, every: 20s}}]",
+            "faults=[{crash: {node: {count: 0}, at: 3s, restartAfter: 1s}}]",
+            "faults=[{rollingRestart: {at: 2s, downtime: 100ms, gap: 400ms}}]",
+            "faults.0.crash.restartAfter=2s",
+            "faults.0.crash.every=7s",
+            "faults.0.crash.node.count=2",
+            "faults.1.pause.at=9s");
 
-    private record Pair(String first, String second) {}
+    /** Faults on a region need a topology, so they are a third setting. */
+    private static final String REGIONS = "network.topology.regions.names=[us-east-1, eu-west-1, ap-northeast-1]";
+
+    private record Pair(List<String> first, String second) {}
 
     @Test
     void aSampleOfPairsAgreesByEveryRoute() {
@@ -67,6 +83,16 @@ class SettingRoutesTest {
         Collections.shuffle(pairs, new Random(1));
 
         assertAgree(pairs.subList(0, 12), 6);
+    }
+
+    @Test
+    void writtenFaultsFollowTheSizeAndDurationAndTheirOwnFieldsByEveryRoute() {
+        assertAgree(
+                pairs().stream()
+                        .filter(pair -> pair.first.stream().anyMatch(setting -> setting.startsWith("faults=")))
+                        .filter(pair -> pair.second.matches("nodes=3|duration=.*|faults\\..*"))
+                        .toList(),
+                22);
     }
 
     @Test
@@ -88,7 +114,13 @@ class SettingRoutesTest {
         for (String first : SETTINGS) {
             SETTINGS.stream()
                     .filter(second -> !path(second).equals(path(first)))
-                    .forEach(second -> pairs.add(new Pair(first, second)));
+                    .forEach(second -> pairs.add(new Pair(List.of(first), second)));
+        }
+        for (String fault : List.of(
+                "crash: {region: eu-west-1, at: 5s, restartAfter: 1s}",
+                "partition: {groups: [us-east-1, [eu-west-1, ap-northeast-1]], at: 5s, lasts: 1s}")) {
+            List<String> first = List.of(REGIONS, "faults=[{" + fault + "}]");
+            SETTINGS.forEach(second -> pairs.add(new Pair(first, second)));
         }
         return pairs;
     }
@@ -97,8 +129,8 @@ class SettingRoutesTest {
         List<String> disagreements = new ArrayList<>();
         int valid = 0;
         for (Pair pair : pairs) {
-            String yaml = (pair.first.startsWith("protocol") ? "" : "protocol: raft\n")
-                    + ScenarioTree.changes(List.of(pair.first));
+            String yaml = (pair.first.get(0).startsWith("protocol") ? "" : "protocol: raft\n")
+                    + ScenarioTree.changes(pair.first);
             Map<String, String> expected = fields(
                     () -> ScenarioTree.parse(yaml).with(List.of(pair.second)).bind());
             if (expected.containsKey(ERROR)
@@ -121,17 +153,21 @@ class SettingRoutesTest {
     private static Map<String, Supplier<Scenario>> routes(Scenario loaded, Pair pair) {
         Supplier<ScenarioBuilder> first = () -> set(Scenario.builder("raft"), pair.first);
         return new TreeMap<>(Map.of(
-                "builder", () -> set(first.get(), pair.second).build(),
-                "toBuilder", () -> set(loaded.toBuilder(), pair.second).build(),
-                "vary", () -> ScenarioTree.of(loaded).with(List.of(pair.second)).bind(),
+                "builder", () -> set(first.get(), List.of(pair.second)).build(),
+                "toBuilder", () -> set(loaded.toBuilder(), List.of(pair.second)).build(),
+                "vary",
+                        () -> ScenarioTree.asWritten(loaded)
+                                .with(List.of(pair.second))
+                                .bind(),
                 "build and vary",
-                        () -> ScenarioTree.of(first.get().build())
+                        () -> ScenarioTree.asWritten(first.get().build())
                                 .with(List.of(pair.second))
                                 .bind()));
     }
 
-    private static ScenarioBuilder set(ScenarioBuilder builder, String setting) {
-        return builder.set(path(setting), setting.substring(setting.indexOf('=') + 1));
+    private static ScenarioBuilder set(ScenarioBuilder builder, List<String> settings) {
+        settings.forEach(setting -> builder.set(path(setting), setting.substring(setting.indexOf('=') + 1)));
+        return builder;
     }
 
     private static String path(String setting) {

@@ -3,9 +3,12 @@ package dev.lockstep.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import dev.lockstep.fault.Fault;
+import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.fault.Faults;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ShorthandTest {
     private static final String REGIONS =
             "network: {topology: {regions: {names: [us-east-1, eu-west-1, ap-northeast-1]}}}, ";
+    private static final String REPEATED = "{crash: {node: 1, at: 3s, lasts: 500ms, every: 5s}}";
 
     static Stream<Arguments> changes() {
         return Stream.of(
@@ -68,6 +72,72 @@ class ShorthandTest {
         assertThat(ScenarioTree.asWritten(loaded).with(List.of(assignment)).bind())
                 .isEqualTo(expected);
         assertThat(loaded.toBuilder().set(parts[0], parts[1]).build()).isEqualTo(expected);
+    }
+
+    @Test
+    void aRepetitionFillsTheDurationThatFollowsTheWorkload() {
+        String file = "{protocol: raft, workload: {openLoop: {stop: %ds}}, faults: [" + REPEATED + "]}";
+        Scenario loaded = Scenario.fromYaml(file.formatted(60));
+        Scenario longer = Scenario.fromYaml(file.formatted(120));
+
+        assertThat(longer.faults().size()).isGreaterThan(loaded.faults().size());
+        assertThat(loaded.toBuilder().workload(longer.workload()).build()).isEqualTo(longer);
+        assertThat(loaded.toBuilder().set("workload.openLoop.stop", "120s").build())
+                .isEqualTo(longer);
+    }
+
+    @Test
+    void typedMethodsExpandAgainUnlessTheScenarioIsFrozen() {
+        String file = "{protocol: raft, " + REGIONS
+                + "nodes: %d, duration: %ds, options: {witnesses: ap-northeast-1}, faults: [" + REPEATED
+                + ", {rollingRestart: {at: 2s, downtime: 100ms, gap: 1s}}]}";
+        Scenario loaded = Scenario.fromYaml(file.formatted(3, 20));
+        UnaryOperator<Scenario> grown = scenario ->
+                scenario.toBuilder().nodes(9).duration(Duration.ofSeconds(45)).build();
+
+        assertThat(grown.apply(loaded)).isEqualTo(Scenario.fromYaml(file.formatted(9, 45)));
+        assertThat(loaded.frozen()).isEqualTo(loaded);
+        assertThat(grown.apply(loaded.frozen()).faults()).isEqualTo(loaded.faults());
+        assertThat(grown.apply(loaded.frozen()).options()).isEqualTo(loaded.options());
+    }
+
+    @Test
+    void oneCallAddsAFaultOnSeveralNodesAsAFileDoes() {
+        String earlier = "{pause: {node: 2, at: 1s, lasts: 1s}}";
+        FaultPlan crashes = Faults.at(Duration.ofSeconds(5)).nodes(0, 1).each(Faults.OnNode::crash);
+        Scenario expected =
+                Scenario.fromYaml("{protocol: raft, faults: [" + earlier + ", {crash: {node: [0, 1], at: 5s}}]}");
+
+        assertThat(Scenario.builder("raft")
+                        .fault(expected.faults().faults().get(0))
+                        .fault(crashes)
+                        .build())
+                .isEqualTo(expected);
+        assertThat(Scenario.builder("raft")
+                        .set("faults", "[" + earlier + "]")
+                        .fault(crashes)
+                        .build())
+                .isEqualTo(expected);
+    }
+
+    static Stream<FaultPlan> onZeroNodes() {
+        Faults at = Faults.at(Duration.ofSeconds(5));
+        return Stream.of(
+                at.nodes(new int[0]).each(Faults.OnNode::crash),
+                at.nodes("0%").each(node -> node.pause(Duration.ofSeconds(1))),
+                FaultPlan.of(at.nodes("0 nodes").partitionFrom("rest")),
+                FaultPlan.of(at.nodes(new int[0]).overload(Duration.ofSeconds(1))));
+    }
+
+    @ParameterizedTest
+    @MethodSource("onZeroNodes")
+    void aFaultThatJavaPutsOnZeroNodesIsOmittedWithANote(FaultPlan plan) {
+        Fault other = Faults.at(Duration.ofSeconds(1)).leader().crash();
+
+        Scenario scenario = Scenario.builder("raft").fault(other).fault(plan).build();
+
+        assertThat(scenario).isEqualTo(Scenario.builder("raft").fault(other).build());
+        assertThat(scenario.notes()).anyMatch(note -> note.matches("faults\\[1].* selects no node.*"));
     }
 
     @Test

@@ -30,8 +30,9 @@ public final class Consequences {
         Set<FailureShape> shapes = new LinkedHashSet<>();
         Scenario shrunk = capsule.resolvedScenario();
         // shrinking ends a run just after its violation
-        Scenario scenario =
-                shrunk.toBuilder().duration(shrunk.duration().multipliedBy(2)).build();
+        Scenario scenario = shrunk.frozen().toBuilder()
+                .duration(shrunk.duration().multipliedBy(2))
+                .build();
         Set<FailureShape> ofInvariants = new LinkedHashSet<>();
         Violation last = capsule.violation();
         while (last != null && last.isOfCheck() && shapes.size() < MAX_RUNS) {

@@ -286,7 +286,7 @@ final class CoverageRunner {
         Scenario recorded = violation == null ? rounds.prolonged() : rounds.recorded();
         // validation would look up the protocol among the instrumented classes
         PlannedRun repeat = new PlannedRun(
-                planned.scenario().toBuilder()
+                planned.scenario().frozen().toBuilder()
                         .faults(recorded.faults())
                         .workload(recorded.workload())
                         .duration(recorded.duration())

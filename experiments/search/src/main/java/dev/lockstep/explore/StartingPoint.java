@@ -53,7 +53,7 @@ public final class StartingPoint {
     public static Scenario of(String protocol) {
         Scenario defaults = defaults(protocol);
         Checks checks = Checks.defaults().withoutWatchdog();
-        return defaults.toBuilder()
+        return defaults.frozen().toBuilder()
                 .description(DESCRIPTION)
                 .network(NetworkConfig.defaults()
                         .withOrdering(LinkOrdering.DATAGRAM)
@@ -81,7 +81,7 @@ public final class StartingPoint {
                 HALF,
                 new WriteMix(1, 0, 0, 0),
                 new ValueSize.Fixed(new ByteSize(VALUE_BYTES)));
-        return defaults.toBuilder()
+        return defaults.frozen().toBuilder()
                 .description(SMALL_SCOPE)
                 .nodes(ClusterSizes.of(defaults).atLeast(MIN_REPLICAS))
                 .clients(1)
@@ -117,7 +117,7 @@ public final class StartingPoint {
         }
         Scenario checked = scenario.toBuilder().checks(Checks.defaults()).build();
         Duration duration = ProlongedRuns.longest(checked, scenario.duration());
-        return Optional.of(checked.toBuilder()
+        return Optional.of(checked.frozen().toBuilder()
                 .workload(load.until(duration))
                 .duration(duration)
                 .build());
@@ -154,7 +154,7 @@ public final class StartingPoint {
         }
         Scenario defaults = defaults(scenario.protocol());
         Checks checks = Checks.defaults().withoutWatchdog();
-        Scenario former = scenario.toBuilder()
+        Scenario former = scenario.frozen().toBuilder()
                 .workload(Workloads.withFixedStart(OpenLoop.defaults()))
                 .checks(defaults.deployment().hasExecutionOrder() ? checks.withLinearizability() : checks)
                 .build();

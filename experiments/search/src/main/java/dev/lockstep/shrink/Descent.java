@@ -460,7 +460,7 @@ final class Descent {
         // a later step may end a fault that must not become permanent
         Stream<Scenario> shorter = (deadlines.mayExist() ? Stream.of(fewer, from) : Stream.of(fewer))
                 .filter(longer -> soon.compareTo(longer.duration()) < 0)
-                .flatMap(longer -> Steps.built(longer.toBuilder().duration(soon)).stream());
+                .flatMap(longer -> Steps.built(longer.frozen().toBuilder().duration(soon)).stream());
         return Stream.concat(shorter, Stream.of(fewer));
     }
 

@@ -71,7 +71,7 @@ final class GroupSimplifier {
                         FaultType.handler(fault).restrict(fault, target -> moved.apply(target) != null).stream())
                 .map(fault -> fault.aimed(target -> Objects.requireNonNull(moved.apply(target))))
                 .toList();
-        return scenario.toBuilder()
+        return scenario.frozen().toBuilder()
                 .groups(count)
                 .nodes(count * ids.one().replicas())
                 .clients(clients)

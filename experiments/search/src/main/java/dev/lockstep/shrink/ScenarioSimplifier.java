@@ -57,11 +57,11 @@ public final class ScenarioSimplifier implements Simplifier<Scenario> {
                 .flatMap(cluster -> inCluster(scenario, cluster)));
         passes.add(scenario -> built(Stream.of(undisturbed(scenario))));
         passes.add(scenario -> built(networks.simpler(scenario.network())
-                .map(network -> scenario.toBuilder().network(network))));
+                .map(network -> scenario.frozen().toBuilder().network(network))));
         passes.add(scenario -> built(workloads
                 .simpler(scenario.workload())
                 .filter(workload -> scenario.clients() > 0)
-                .map(workload -> scenario.toBuilder().workload(supported(workload, scenario)))));
+                .map(workload -> scenario.frozen().toBuilder().workload(supported(workload, scenario)))));
         passes.add(scenario -> built(settings.simpler(scenario)));
         passes.add(scenario -> ofScript(script -> ScriptSimplifier.simplerValues(
                         script, scenario.deployment().capabilities().hasOpaqueMessages()))
@@ -80,7 +80,8 @@ public final class ScenarioSimplifier implements Simplifier<Scenario> {
     /** Lifts a script pass to scenarios. It yields nothing unless the workload is a script. */
     static Function<Scenario, Stream<Scenario>> ofScript(Function<Script, Stream<Script>> pass) {
         return scenario -> scenario.workload() instanceof Script script
-                ? built(pass.apply(script).map(simpler -> scenario.toBuilder().workload(simpler)))
+                ? built(pass.apply(script)
+                        .map(simpler -> scenario.frozen().toBuilder().workload(simpler)))
                 : Stream.empty();
     }
 
@@ -119,7 +120,7 @@ public final class ScenarioSimplifier implements Simplifier<Scenario> {
 
     /** Returns the scenario with the reference network and workload. Its steps and any script are unchanged. */
     private ScenarioBuilder undisturbed(Scenario scenario) {
-        return scenario.toBuilder()
+        return scenario.frozen().toBuilder()
                 .network(frame.plain().network())
                 .workload(
                         scenario.workload() instanceof Script script
@@ -144,7 +145,7 @@ public final class ScenarioSimplifier implements Simplifier<Scenario> {
         return LongStream.of(min, (min + seconds) / 2, seconds - 1)
                 .filter(shorter -> shorter >= min && shorter < seconds)
                 .distinct()
-                .mapToObj(shorter -> scenario.toBuilder().duration(Duration.ofSeconds(shorter)));
+                .mapToObj(shorter -> scenario.frozen().toBuilder().duration(Duration.ofSeconds(shorter)));
     }
 
     static long wholeSeconds(Duration duration) {
@@ -157,7 +158,7 @@ public final class ScenarioSimplifier implements Simplifier<Scenario> {
 
     private static Stream<Scenario> inCluster(Scenario scenario, Cluster cluster) {
         return built(FaultRemapper.into(scenario.faults(), scenario.cluster(), cluster, scenario.groups())
-                .map(plan -> scenario.toBuilder()
+                .map(plan -> scenario.frozen().toBuilder()
                         .nodes(cluster.replicas())
                         .clients(cluster.clients())
                         .workload(
@@ -190,7 +191,7 @@ public final class ScenarioSimplifier implements Simplifier<Scenario> {
                                     .fewer()
                                     .map(fewer -> scenario.toBuilder().overrides(fewer)),
                             Stream.ofNullable(scenario.machines())
-                                    .map(some -> scenario.toBuilder().machines(null)),
+                                    .map(some -> scenario.frozen().toBuilder().machines(null)),
                             Stream.ofNullable(scenario.memory())
                                     .map(some -> scenario.toBuilder().memory(null)),
                             Stream.ofNullable(scenario.preload())

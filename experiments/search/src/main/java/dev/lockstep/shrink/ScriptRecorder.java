@@ -61,7 +61,7 @@ final class ScriptRecorder implements Observer {
         } catch (CancellationException cancelled) {
             return Optional.empty();
         }
-        ScenarioBuilder builder = scenario.toBuilder().workload(new Script(recorder.operations));
+        ScenarioBuilder builder = scenario.frozen().toBuilder().workload(new Script(recorder.operations));
         InitialRecords records = scenario.initialRecords();
         if (scenario.preload() == null && !records.isEmpty()) {
             // Preserve the initial records that the workload implied.
@@ -87,10 +87,12 @@ final class ScriptRecorder implements Observer {
                 .filter(nanos -> slowest > samples[0] && nanos >= 0)
                 .flatMap(Rounding::oneDigit)
                 .map(nanos -> DurationDistribution.constant(Duration.ofNanos(Math.round(nanos))))
-                .map(time -> scripted.toBuilder().disk(scripted.disk().withFsync(time)));
+                .map(time -> scripted.frozen().toBuilder().disk(scripted.disk().withFsync(time)));
         return Stream.concat(
                         constant,
-                        Stream.of(scripted.toBuilder(), scripted.toBuilder().shuffleTies(!scripted.shuffleTies())))
+                        Stream.of(
+                                scripted.frozen().toBuilder(),
+                                scripted.frozen().toBuilder().shuffleTies(!scripted.shuffleTies())))
                 .flatMap(builder -> Steps.built(builder).stream());
     }
 

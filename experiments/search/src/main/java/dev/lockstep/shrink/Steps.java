@@ -44,7 +44,7 @@ final class Steps {
 
     /** Returns the scenario without the steps and scripted operations that start after {@code end}. */
     static Scenario until(Duration end, Scenario scenario) {
-        return scenario.toBuilder()
+        return scenario.frozen().toBuilder()
                 .workload(
                         scenario.workload() instanceof Script script
                                 ? new Script(filter(
@@ -148,7 +148,7 @@ final class Steps {
     }
 
     private static boolean isPossible(ScheduledAction action, Scenario scenario, Cluster cluster) {
-        return built(scenario.toBuilder()
+        return built(scenario.frozen().toBuilder()
                         .nodes(cluster.replicas())
                         .clients(cluster.clients())
                         .workload(OperationKinds.IDLE)

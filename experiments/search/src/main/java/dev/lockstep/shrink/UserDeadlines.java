@@ -74,7 +74,8 @@ final class UserDeadlines {
         Duration end = Comparators.max(
                 earliestEnd(new UserDeadlines(variant)),
                 Steps.firstBegin(scenario).plus(afterSteps()));
-        return Steps.built(variant.toBuilder().duration(Duration.ofSeconds(ScenarioSimplifier.wholeSeconds(end))))
+        return Steps.built(
+                        variant.frozen().toBuilder().duration(Duration.ofSeconds(ScenarioSimplifier.wholeSeconds(end))))
                 .stream()
                 .filter(new FaultModel(variant)::admits);
     }

@@ -68,7 +68,7 @@ final class BenchmarkRuns {
     private ShortRun simulate(Key key) {
         progress.poll();
         Scenario checked = scenarios.scenario(key.benchmark, SHORT_LIMIT, key.parameters);
-        Scenario scenario = checked.toBuilder()
+        Scenario scenario = checked.frozen().toBuilder()
                 .checks(checked.checks().withoutAny())
                 .network(simplified(checked.network()))
                 .build();

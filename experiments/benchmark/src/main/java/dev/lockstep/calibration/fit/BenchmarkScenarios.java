@@ -143,7 +143,7 @@ public final class BenchmarkScenarios {
                 .withOperations(mix.withReadShare(benchmark.readFraction())
                         .withValueBytes(Math.max(1, benchmark.valueBytes()))
                         .withPreloaded(benchmark.reads()));
-        return base.toBuilder()
+        return base.frozen().toBuilder()
                 .nodes(benchmark.members())
                 .clients(connections)
                 .options(raft == null ? base.options() : options(raft, benchmark))
@@ -153,7 +153,7 @@ public final class BenchmarkScenarios {
     }
 
     Scenario scenario(Benchmark benchmark, Duration load, Parameters parameters) {
-        return scenario(benchmark, load).toBuilder()
+        return scenario(benchmark, load).frozen().toBuilder()
                 .costs(costs(parameters))
                 .disk(disk(parameters))
                 .network(base.network().withTopology(topology(parameters)))

@@ -174,6 +174,14 @@ public final class FaultExpansion {
         return paths;
     }
 
+    /** Returns whether a plan that was built in Java has a target such as {@code 0 nodes}, which only binding can omit. */
+    public static boolean namesZeroNodes(FaultPlan plan) {
+        return plan.faults().stream()
+                .flatMap(fault -> fault.targets().stream())
+                .map(NodeTarget::role)
+                .anyMatch(name -> name != null && name.startsWith("0") && FaultTargets.isNone(TextNode.valueOf(name)));
+    }
+
     /** Puts one node in the place of none, so that the other fields can be validated. Returns whether there were none. */
     private static boolean replaceEmptySelection(FaultSyntax kind, ObjectNode fields) {
         ObjectNode one = JsonTrees.emptyObject().put(FaultTargets.COUNT, 1);
@@ -185,7 +193,8 @@ public final class FaultExpansion {
         }
         return kind.selectors().stream()
                 .filter(field -> FaultTargets.isNone(fields.path(field)) && !FaultTargets.REGION_FIELDS.contains(field))
-                .filter(field -> !fields.get(field).isArray() || !takesAllByDefault(kind))
+                .filter(field ->
+                        !(fields.get(field).isArray() && fields.get(field).isEmpty() && takesAllByDefault(kind)))
                 .findFirst()
                 .map(field -> fields.set(field, one))
                 .isPresent();

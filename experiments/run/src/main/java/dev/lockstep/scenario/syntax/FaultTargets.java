@@ -377,7 +377,9 @@ final class FaultTargets {
         if (value.isObject()) {
             return value.path(value.has(COUNT) ? COUNT : SHARE).asText().matches("0+(\\.0+)?%?");
         }
-        return value.isArray() ? value.isEmpty() : value.asText().matches("0+(\\.0+)?(%| nodes|%? of .+)");
+        return value.isArray()
+                ? items(value).stream().allMatch(FaultTargets::isNone)
+                : value.asText().matches("0+(\\.0+)?(%| nodes|%? of .+)");
     }
 
     static List<JsonNode> items(JsonNode value) {

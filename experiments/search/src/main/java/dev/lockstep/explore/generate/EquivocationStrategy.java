@@ -119,7 +119,9 @@ public final class EquivocationStrategy implements Strategy {
                 || Environment.loss(cluster.network()) > 0;
         return mustRetransmit
                 ? cluster
-                : cluster.toBuilder().network(cluster.network().withDatagrams()).build();
+                : cluster.frozen().toBuilder()
+                        .network(cluster.network().withDatagrams())
+                        .build();
     }
 
     private static List<Fault> byzantine(

@@ -90,7 +90,7 @@ final class RecoveryPhase {
         this.mayEndEarly = EarlyEnd.maySkipDeadlines(model.scenario(), seed);
         Duration healAt = times.healAt();
         Scenario scheduled = PowerFailures.of(model.scenario(), seed)
-                .restrict(schedule.addTo(model.scenario().toBuilder())
+                .restrict(schedule.addTo(model.scenario().frozen().toBuilder())
                         .controllers(ExploredControllers.fitted(clusters.base(), healAt))
                         .duration(healAt.plusSeconds(1))
                         .unvalidated());
@@ -228,7 +228,7 @@ final class RecoveryPhase {
     }
 
     private ScenarioBuilder builder(List<Workload> phases, ExploredChecks.Plan plan) {
-        return faulty.toBuilder()
+        return faulty.frozen().toBuilder()
                 .workload(OperationKinds.restrict(
                         phases.size() == 1 ? phases.get(0) : new Phases(phases), clusters.operations(faulty)))
                 .checks(checks.omitsLinearizability(draw) ? plan.checks().withoutLinearizability() : plan.checks());

@@ -23,7 +23,7 @@ final class ReplicaSettingsGenerator {
 
     /** Returns a builder for the scenario with preloaded data, unless it already has some. */
     static ScenarioBuilder addPreload(Scenario cluster, KeyedDraw draw) {
-        ScenarioBuilder builder = cluster.toBuilder();
+        ScenarioBuilder builder = cluster.frozen().toBuilder();
         if (draw.rarely("preload")
                 && cluster.preload() == null
                 && cluster.deployment().protocol().supportsPreload()) {
@@ -36,7 +36,7 @@ final class ReplicaSettingsGenerator {
 
     /** Returns a builder for the scenario with a straggler, unless its replicas already differ. */
     static ScenarioBuilder addStraggler(Scenario cluster, KeyedDraw draw, Pins pins) {
-        ScenarioBuilder builder = cluster.toBuilder();
+        ScenarioBuilder builder = cluster.frozen().toBuilder();
         if (draw.rarely("straggler") && cluster.overrides() == null && !pins.has("disk") && !pins.has("costs")) {
             Duration timeout = TimeoutScale.of(cluster.deployment()).shortest();
             String slower = draw.happens("slow disk", 0.5)

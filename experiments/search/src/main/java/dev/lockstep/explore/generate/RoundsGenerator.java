@@ -51,7 +51,7 @@ public final class RoundsGenerator {
         Scenario cluster = base.deployment().capabilities().isExpensive() && !draw.happens("varied", VARIED)
                 ? clusters.idle()
                 : clusters.cluster(draw, clusters.smallSize(draw));
-        Scenario scenario = cluster.toBuilder()
+        Scenario scenario = cluster.frozen().toBuilder()
                 .workload(new Script(List.of()))
                 .checks(clusters.checks().withoutDeadlines())
                 .shuffleTies(false)

@@ -180,7 +180,7 @@ public final class ScenarioGenerator {
             Workload last = phases.remove(phases.size() - 1);
             phases.add((Workload) RecordCopy.with((Record) last, "stop", null));
             return schedule(true)
-                    .addTo(cluster.toBuilder())
+                    .addTo(cluster.frozen().toBuilder())
                     .workload(OperationKinds.restrict(
                             phases.size() == 1 ? phases.get(0) : new Phases(phases), clusters.operations(cluster)))
                     .shuffleTies(draw.happens("ties", HALF))

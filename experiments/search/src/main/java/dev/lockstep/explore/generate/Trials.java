@@ -119,7 +119,7 @@ public final class Trials implements Observer {
         List<Workload> load = new ArrayList<>(
                 phases().takeWhile(phase -> !phase.equals(trial)).toList());
         load.add(RecordCopy.with(trial, "stop", null));
-        return original.toBuilder()
+        return original.frozen().toBuilder()
                 .description("Generated episodes of faults, up to a stall whose fault is permanent")
                 .faults(new FaultPlan(faults))
                 .administration(original.administration().stream()

@@ -234,7 +234,7 @@ final class PlanMutator {
             checks = checks.withLiveness(
                     new Liveness(liveness.from().plus(later), liveness.within().plus(longer), liveness.optional()));
         }
-        return child.toBuilder()
+        return child.frozen().toBuilder()
                 .faults(allowedFaults())
                 .checks(checks)
                 .workload(withLaterEnd(child.workload(), later))

@@ -84,7 +84,7 @@ public final class CorpusStore {
                 Checks checks = scenario.checks()
                         .withApplicationChecksOf(plan.scenario().checks());
                 PlannedRun run = new PlannedRun(
-                        scenario.toBuilder()
+                        scenario.frozen().toBuilder()
                                 .checks(checks)
                                 .runtimeRevision(plan.scenario().runtimeRevision())
                                 .build(),

@@ -62,7 +62,7 @@ public final class Format1Hash {
     }
 
     public boolean matches(Set<String> descriptions) {
-        Scenario unpinned = plan.scenario().toBuilder()
+        Scenario unpinned = plan.scenario().frozen().toBuilder()
                 .workload(plan.scenario().workload())
                 .runtimeRevision(null)
                 .unvalidated();
