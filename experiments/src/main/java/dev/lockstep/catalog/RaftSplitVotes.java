@@ -84,7 +84,7 @@ public final class RaftSplitVotes implements CatalogEntry {
 
     private static SplitVoteRow row(
             ExperimentSession session, int servers, int isolated, double delayShare, Duration delay) {
-        Scenario scenario = session.scenario().toBuilder()
+        Scenario scenario = session.scenario().frozen().toBuilder()
                 .nodes(servers)
                 .network(Networks.mesh(delay))
                 .build();

@@ -42,7 +42,7 @@ public final class RaftWipedMachine implements CatalogEntry {
                 workload: {openLoop: {rate: 400, start: 8s, stop: 17s, operations: {readShare: 0}}}
                 faults: [{crash: {machine: 3, at: 3s, restartAfter: 5s, disk: WIPE}}]
                 duration: 35s
-                """).toBuilder()
+                """).frozen().toBuilder()
                 .name(name())
                 .description(description())
                 .build();

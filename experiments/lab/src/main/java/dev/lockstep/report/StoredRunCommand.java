@@ -160,8 +160,9 @@ record StoredRunCommand(@Nullable String command, String note) {
                 List<String> ofScenario = all.stream()
                         .filter(one -> !one.startsWith(OF_EXPERIMENT))
                         .toList();
-                JsonNode found = fieldsOf(
-                        ScenarioTree.of(entry.scenario()).with(ofScenario).bind());
+                JsonNode found = fieldsOf(ScenarioTree.asWritten(entry.scenario())
+                        .with(ofScenario)
+                        .bind());
                 missing.clear();
                 addDifferences("", found, wanted, isShort, missing);
             } while (all.addAll(missing));
