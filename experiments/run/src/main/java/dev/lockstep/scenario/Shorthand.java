@@ -5,8 +5,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.data.UnsetFields;
 import dev.lockstep.preset.Presets;
 import dev.lockstep.scenario.syntax.FaultExpansion;
+import dev.lockstep.scenario.syntax.FieldAssignment;
+import dev.lockstep.scenario.syntax.JsonTrees;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,11 +33,19 @@ record Shorthand(
 
     private static final Shorthand NONE = new Shorthand(List.of(), null, null);
     private static final List<String> LISTS = List.of("/faults", "/administration");
+
+    /** The length of a path such as {@code faults.0.crash}. */
+    private static final int ENTRY_DEPTH = 3;
+
     private static final List<String> LOCATED = List.of(
             "/options/witnesses", "/options/leaderPriorities", "/overrides", "/machines", "/network/topology/regions");
 
     static Shorthand of(Scenario scenario) {
-        return scenario.unset().origin(Shorthand.class).orElse(NONE);
+        return of(scenario.unset());
+    }
+
+    static Shorthand of(@Nullable UnsetFields unset) {
+        return unset == null ? NONE : unset.origin(Shorthand.class).orElse(NONE);
     }
 
     /**
@@ -116,6 +127,38 @@ record Shorthand(
             current.withObject(field.path.head()).set(field.path.last().getMatchingProperty(), value);
         }
         return current;
+    }
+
+    /**
+     * Puts back the expansion of each unchanged field in which an assignment names a part that only the expansion has, such as
+     * {@code faults.1} for one fault on two nodes. Programs of earlier releases had to address it so.
+     */
+    void expandWhereAddressed(ObjectNode current, List<FieldAssignment> assignments) {
+        for (Field field : fields) {
+            List<List<String>> paths = assignments.stream()
+                    .map(FieldAssignment::path)
+                    .filter(path -> ("/" + String.join("/", path)).startsWith(field.path + "/"))
+                    .filter(path -> !JsonTrees.at(current, path.subList(0, path.size() - 1))
+                            .isContainerNode())
+                    .toList();
+            if (!paths.isEmpty() && current.at(field.path).equals(field.written)) {
+                JsonNode expanded = tree(Objects.requireNonNull(expansion));
+                if (paths.stream().anyMatch(path -> isOnlyIn(expanded, current, path))) {
+                    current.withObject(field.path.head())
+                            .set(field.path.last().getMatchingProperty(), expanded.at(field.path));
+                }
+            }
+        }
+    }
+
+    /** An object that the user has merely omitted, such as a fault's trigger, is created by the assignment. */
+    private static boolean isOnlyIn(JsonNode expanded, JsonNode written, List<String> path) {
+        boolean hasEntry = path.size() > ENTRY_DEPTH
+                && JsonTrees.at(written, path.subList(0, ENTRY_DEPTH)).isObject();
+        boolean isBelowValue = IntStream.range(1, path.size())
+                .mapToObj(depth -> JsonTrees.at(written, path.subList(0, depth)))
+                .anyMatch(part -> part.isValueNode() && !part.isNull());
+        return (!hasEntry || isBelowValue) && !JsonTrees.at(expanded, path).isMissingNode();
     }
 
     private static boolean beginsWith(JsonNode list, JsonNode first) {

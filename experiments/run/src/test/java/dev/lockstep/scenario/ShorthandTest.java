@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class ShorthandTest {
@@ -138,6 +139,23 @@ class ShorthandTest {
 
         assertThat(scenario).isEqualTo(Scenario.builder("raft").fault(other).build());
         assertThat(scenario.notes()).anyMatch(note -> note.matches("faults\\[1].* selects no node.*"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {crash: {node: [0, 1], at: 5s, restartAfter: 1s}} | faults.1.crash.at           | 7s
+            {crash: {node: 2, at: 3s, lasts: 1s, every: 5s}}  | faults.2.crash.restartAfter | 2s
+            {isolate: {nodes: [0, 1], at: 5s, lasts: 1s}}     | faults.0.partition.lasts    | 2s
+            {crash: {node: 0, at: 5s, lasts: 1s}}             | faults.0.crash.restartAfter | 2s
+            """)
+    void aPathOfTheExpansionStillWorksInJava(String fault, String path, String value) {
+        Scenario loaded = Scenario.fromYaml("{protocol: raft, duration: 20s, faults: [" + fault + "]}");
+
+        assertThat(loaded.toBuilder().set(path, value).build())
+                .isEqualTo(ScenarioTree.of(loaded)
+                        .with(List.of(path + "=" + value))
+                        .bind())
+                .isNotEqualTo(loaded);
     }
 
     @Test

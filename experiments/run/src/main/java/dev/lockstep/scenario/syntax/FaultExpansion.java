@@ -285,6 +285,16 @@ public final class FaultExpansion {
         }
     }
 
+    /** Prepares an assignment to the downtime of a fault, which replaces that fault's {@code lasts}. */
+    public static void removeOtherSpelling(ObjectNode scenario, List<String> path) {
+        if (path.size() == 4
+                && path.get(0).equals("faults")
+                && FaultSyntax.DOWNTIMES.contains(path.get(3))
+                && JsonTrees.at(scenario, path.subList(0, 3)) instanceof ObjectNode fields) {
+            fields.remove(LASTS);
+        }
+    }
+
     private static void renameLasts(ObjectNode fields, String downtime) {
         if (fields.hasNonNull(LASTS)) {
             if (fields.hasNonNull(downtime)) {

@@ -43,7 +43,7 @@ record FaultSyntax(String name, Class<?> type) {
     static final List<String> NODE_LISTS = List.of("from", "to", "victims", "peers");
 
     /** The fields for which {@code lasts} is an alias. */
-    private static final List<String> DOWNTIMES = List.of("restartAfter", "takes", "downtime");
+    static final List<String> DOWNTIMES = List.of("restartAfter", "takes", "downtime");
 
     /**
      * Repeats a fault. Without {@code times} or {@code until} it repeats until the run ends.
