@@ -1,9 +1,10 @@
 package dev.lockstep.data;
 
-import com.google.common.base.Throwables;
 import dev.lockstep.node.Internal;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A field that the input has and its type lacks.
@@ -17,7 +18,8 @@ public record UnknownField(String path, List<String> known, String subject) {
 
     /** Returns the field that an error reports as unknown. It is empty for any other error, such as an unknown value. */
     public static Optional<UnknownField> of(InvalidInputException error) {
-        List<Throwable> chain = Throwables.getCausalChain(error);
+        List<Throwable> chain = Stream.<Throwable>iterate(error, Objects::nonNull, Throwable::getCause)
+                .toList();
         if (!(chain.get(chain.size() - 1) instanceof FieldException field)) {
             return Optional.empty();
         }
