@@ -167,7 +167,9 @@ public final class FaultExpansion {
         List<String> paths = new ArrayList<>();
         for (int i = 0; i < list.size(); i++) {
             String name = list.get(i).fieldNames().next();
-            if (replaceEmptySelection(kinds.get(name), list.get(i).get(name).deepCopy())) {
+            FaultSyntax kind = kinds.get(name);
+            if (kind != null
+                    && replaceEmptySelection(kind, list.get(i).get(name).deepCopy())) {
                 paths.add(FAULTS + "[" + i + "]." + name);
             }
         }

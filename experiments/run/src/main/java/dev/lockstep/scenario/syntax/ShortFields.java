@@ -131,11 +131,11 @@ public final class ShortFields {
         JsonNode copy = root.deepCopy();
         for (Field field : ALL) {
             JsonNode value = JsonTrees.at(root, pathOf(field, kindOf(field, root)));
-            if (!value.isMissingNode() && (field != ROUND_TRIP || value.isTextual())) {
+            if (!value.isMissingNode() && (!field.equals(ROUND_TRIP) || value.isTextual())) {
                 ((ObjectNode) copy.get(field.owner))
                         .set(
                                 field.name,
-                                field == ROUND_TRIP ? tree(duration(value).multipliedBy(2)) : value);
+                                field.equals(ROUND_TRIP) ? tree(duration(value).multipliedBy(2)) : value);
             }
         }
         return copy;
@@ -152,9 +152,9 @@ public final class ShortFields {
         String instead = switch (kind) {
             case "mesh", OPEN_LOOP -> "";
             case "regions" -> "they have their own delays, and network.topology={mesh: {delay: 10ms}} replaces them";
-            case CLOSED_LOOP -> field == RATE ? "set clients or workload.closedLoop.outstanding instead" : "";
+            case CLOSED_LOOP -> field.equals(RATE) ? "set clients or workload.closedLoop.outstanding instead" : "";
             case "trace" ->
-                field == RATE
+                field.equals(RATE)
                         ? "set workload.trace.speed instead"
                         : "workload.trace." + field.rest + " applies where the trace has no such column";
             default -> "use the full path, such as workload.phases.0.openLoop." + field.rest;
@@ -167,7 +167,9 @@ public final class ShortFields {
         JsonNode value = assignment.value();
         return new FieldAssignment(
                 path,
-                field == ROUND_TRIP && !value.isNull() ? tree(duration(value).dividedBy(2)) : value,
+                field.equals(ROUND_TRIP) && !value.isNull()
+                        ? tree(duration(value).dividedBy(2))
+                        : value,
                 assignment.text());
     }
 
