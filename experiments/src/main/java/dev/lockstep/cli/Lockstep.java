@@ -53,6 +53,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
 /**
@@ -333,6 +334,15 @@ public final class Lockstep {
         return root.setHelpFactory(OptionNames::help)
                 .setUsageHelpAutoWidth(false)
                 .setUsageHelpWidth(WIDTH);
+    }
+
+    /** Returns the arguments of a command, which is not going to be executed. */
+    static CommandSpec command(String name) {
+        PrintStream discarded = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
+        return Objects.requireNonNull(commandLine(new Terminal(discarded, discarded), name, null)
+                        .getSubcommands()
+                        .get(name))
+                .getCommandSpec();
     }
 
     /** Builds the parser for all commands. */

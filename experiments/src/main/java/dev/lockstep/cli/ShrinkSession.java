@@ -6,6 +6,7 @@ import com.google.common.math.IntMath;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.node.Internal;
+import dev.lockstep.report.Outcome;
 import dev.lockstep.scenario.ConsoleProgress;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.shrink.LastingReplay;
@@ -42,6 +43,13 @@ public final class ShrinkSession {
         this.session = session;
         this.limits = limits;
         this.json = json;
+    }
+
+    /** Shrinks the first failure of a study, unless the study was interrupted. */
+    public static void afterFailure(CommandSession session, Outcome outcome) {
+        if (!session.isInterrupted()) {
+            outcome.log().saved().stream().findFirst().ifPresent(first -> afterFailure(session, first.capsule()));
+        }
     }
 
     /** Implements {@code --shrink}: prints text after the command's own result and writes next to the capsule. */

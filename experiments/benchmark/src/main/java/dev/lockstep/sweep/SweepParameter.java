@@ -60,6 +60,18 @@ public record SweepParameter(
         }
     }
 
+    /** Returns whether an assignment has a comma between values, or a range with a step. Its values need not be valid. */
+    public static boolean isList(String text) {
+        int equals = text.indexOf('=');
+        try {
+            return equals > 0
+                    && (ValueList.split(text.substring(equals + 1)).size() > 1
+                            || parse(text).values.size() > 1);
+        } catch (IllegalArgumentException malformed) {
+            return false;
+        }
+    }
+
     /**
      * Creates a parameter from a list of items, each a value or a range.
      *

@@ -1,7 +1,6 @@
 package dev.lockstep.experiment;
 
 import dev.lockstep.data.InvalidInputException;
-import dev.lockstep.experiment.Setup.Setting;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.report.CapacityReport;
@@ -55,15 +54,7 @@ public final class CapacityResult extends StudyResult<CapacityResult> {
     }
 
     static CapacityResult search(Setup setup, double precision, double maxRate) {
-        setup.requireOnly(
-                "capacity",
-                Setting.VARY,
-                Setting.VARY_BETWEEN,
-                Setting.DESIGN,
-                Setting.CONSTRAINT,
-                Setting.COMPARE_WITH,
-                Setting.THRESHOLD,
-                Setting.PARALLEL);
+        setup.requireApplied(Verb.CAPACITY, "capacity");
         SweepPlan plan = setup.prepare(Objects.requireNonNullElse(setup.seeds, SaturationPlan.DEFAULT_SEEDS))
                 .plan();
         List<String> bounds = SaturationPlan.withSuccess(setup.thresholds);

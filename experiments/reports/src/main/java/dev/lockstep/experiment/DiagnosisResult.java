@@ -62,7 +62,7 @@ public final class DiagnosisResult extends StudyResult<DiagnosisResult> {
 
     /** Diagnoses for a metric, or for the default goal if it is null. */
     static DiagnosisResult run(Setup setup, @Nullable Metric metric, boolean isMaximized) {
-        setup.requireOnly("diagnose", Setup.Setting.PARALLEL);
+        setup.requireApplied(Verb.DIAGNOSE, "diagnose");
         Scenario scenario = Searches.scenario(setup, metric);
         Seeds seeds = setup.seedsOrFirst(BottleneckAnalysis.defaultSeeds(scenario));
         if (seeds.count() < 2) {

@@ -41,12 +41,7 @@ public final class RealThreadsResult extends StudyResult<RealThreadsResult> {
     }
 
     static RealThreadsResult run(Setup setup, RealThreads options) {
-        setup.requireOnly(
-                "runOnThreads",
-                Setup.Setting.VARY,
-                Setup.Setting.COMPARE_WITH,
-                Setup.Setting.MEASURE,
-                Setup.Setting.THRESHOLD);
+        setup.requireApplied(Verb.REAL, "runOnThreads");
         SweepPlan plan = setup.grid
                 .prepare(setup.seedsOrFirst(1), 1)
                 .measuring(setup.selection())

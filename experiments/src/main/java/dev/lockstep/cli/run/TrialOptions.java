@@ -8,7 +8,7 @@ import dev.lockstep.sweep.SweepPlan;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options that select the seeds of {@code lockstep run}. */
+/** The options that select the seeds of {@code lockstep run} if {@code --seeds} does not. */
 final class TrialOptions {
 
     @Option(
@@ -25,20 +25,13 @@ final class TrialOptions {
                     + " violation.")
     private @Nullable Integer trials;
 
-    @Option(
-            names = "--seeds",
-            paramLabel = "SEEDS",
-            description = "Run one trial with each of these seeds, such as 1..50 or 1,5,9..12. Stops at the first"
-                    + " property violation.")
-    private @Nullable String seeds;
-
     /**
      * Returns one seed for each trial. {@code --seeds 7} is exactly one trial, whereas {@code --seed 7} leaves their
      * number to the experiment.
      *
      * @throws InvalidInputException if the options are invalid or contradict each other
      */
-    Seeds seeds(long defaultSeed, int defaultTrials) {
+    Seeds seeds(@Nullable String seeds, long defaultSeed, int defaultTrials) {
         if (seeds == null) {
             return consecutive(first == null ? defaultSeed : first, defaultTrials);
         }

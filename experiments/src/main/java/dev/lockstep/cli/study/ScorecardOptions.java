@@ -4,10 +4,14 @@ import dev.lockstep.cli.CommandEntryPoint;
 import dev.lockstep.cli.CommandLines;
 import dev.lockstep.cli.CommandSession;
 import dev.lockstep.cli.ExitCode;
+import dev.lockstep.cli.ExperimentOptions;
 import dev.lockstep.cli.OptionValues;
+import dev.lockstep.cli.RewrittenCommand;
 import dev.lockstep.cli.ScenarioSource;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.Suggestions;
+import dev.lockstep.experiment.Setting;
+import dev.lockstep.experiment.Verb;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.runner.ScorecardTask;
 import dev.lockstep.scenario.Catalog;
@@ -31,7 +35,7 @@ final class ScorecardOptions {
 
     private static final List<String> OWN = List.of("--scenario", "--tolerate", "--sizes", "--real");
     private static final List<String> OF_SCENARIOS =
-            List.of("--arm", "--variant", "--stored", "--measure", "--smallest");
+            List.of("--arm", "--variant", "--smallest", "--measure", "--threshold", "--export", "--every");
     private static final Pattern OPTION_OF_PROTOCOL = Pattern.compile("([^.=]+)\\.(options[.=].*)", Pattern.DOTALL);
     private static final Path DEFAULT_DIRECTORY = Path.of("lockstep-out");
 
@@ -60,11 +64,21 @@ final class ScorecardOptions {
 
     /**
      * Returns whether the arguments name protocols rather than scenarios. A scenario of the same name takes precedence.
+     * One protocol with an arm stands for its default scenario.
      * The scenario of a whole server stands for a protocol if it is next to one, or if an option of the scorecard is given.
      *
      * @throws InvalidInputException if they mix both, or an option does not apply to their kind
      */
-    static boolean areProtocols(List<String> arguments, CommandSession session) {
+    boolean applies(ExperimentOptions inputs, CommandSession session) {
+        List<String> arguments = inputs.scenarios();
+        boolean isOneScenario = arguments.size() == 1
+                && inputs.isGiven(Setting.ARM)
+                && OWN.stream().noneMatch(option -> isGiven(option, session));
+        return !isOneScenario && areProtocols(inputs, session);
+    }
+
+    private boolean areProtocols(ExperimentOptions inputs, CommandSession session) {
+        List<String> arguments = inputs.scenarios();
         List<String> known = Protocols.all().stream().map(Protocol::name).toList();
         List<String> others = arguments.stream()
                 .filter(argument -> isScenario(argument)
@@ -89,10 +103,21 @@ final class ScorecardOptions {
         for (String option : areProtocols ? OF_SCENARIOS : OWN) {
             if (isGiven(option, session)) {
                 throw new InvalidInputException(option + " applies only when comparing "
-                        + (areProtocols ? "scenarios, not protocols" : "protocols, such as raft pbft gossip"));
+                        + (areProtocols
+                                ? "scenarios, not protocols; " + alternative(inputs)
+                                : "protocols, such as raft pbft gossip" + onRealThreads(option, inputs)));
             }
         }
+        if (areProtocols && isGiven("--stored", session)) {
+            throw new InvalidInputException("--stored applies only when comparing scenarios, not protocols");
+        }
         return areProtocols;
+    }
+
+    private static String onRealThreads(String option, ExperimentOptions inputs) {
+        return option.equals("--real") && inputs.scenarios().size() == 1
+                ? "; " + inputs.rewritten().as(Verb.REAL).advice()
+                : "";
     }
 
     private static boolean isScenario(String argument) {
@@ -108,7 +133,7 @@ final class ScorecardOptions {
         return ScenarioSource.changed(ScenarioSource.find(argument), List.of());
     }
 
-    static boolean isGiven(String option, CommandSession session) {
+    private static boolean isGiven(String option, CommandSession session) {
         return session.command().commandLine().getParseResult().hasMatchedOption(option);
     }
 
@@ -116,7 +141,8 @@ final class ScorecardOptions {
      * Returns a builder with these options applied. An override changes the environment, or one protocol if it has the
      * form {@code raft.options.PATH=V}.
      */
-    ScorecardBuilder plan(List<String> protocols, List<String> assignments) {
+    ScorecardBuilder plan(ExperimentOptions inputs) {
+        List<String> protocols = inputs.scenarios();
         ScorecardBuilder plan = new ScorecardBuilder(List.of()).real(isReal);
         for (String column : protocols) {
             if (isScenario(column)) {
@@ -127,12 +153,12 @@ final class ScorecardOptions {
         }
         List<String> ofEnvironment = new ArrayList<>();
         List<Matcher> ofProtocols = new ArrayList<>();
-        for (String assignment : assignments) {
+        for (String assignment : inputs.assignments()) {
             Matcher matcher = OPTION_OF_PROTOCOL.matcher(assignment);
             if (matcher.matches()) {
                 ofProtocols.add(matcher);
             } else {
-                ofEnvironment.add(requireShared(assignment, protocols, assignments));
+                ofEnvironment.add(requireShared(assignment, inputs));
             }
         }
         plan.environment(
@@ -155,19 +181,20 @@ final class ScorecardOptions {
         return sizes.isEmpty() ? plan : plan.sizes(sizes);
     }
 
-    private String requireShared(String assignment, List<String> protocols, List<String> assignments) {
+    private String requireShared(String assignment, ExperimentOptions inputs) {
         String field = assignment.split("[.=\\[]", 2)[0].strip();
         String problem = switch (field) {
-            case "options" -> "must name its protocol, as in " + protocols.get(0) + "." + assignment;
+            case "options" ->
+                "must name its protocol, as in " + inputs.scenarios().get(0) + "." + assignment;
             case "protocol" -> "has no effect: the scorecard sets it for each run";
             case "duration" ->
-                "has no effect: the scorecard sets it for each run; for runs of this length, "
-                        + alternative(protocols, assignments);
+                "has no effect: the scorecard sets it for each run; for runs of this length, " + alternative(inputs);
             case "nodes" -> tolerated == null ? null : "must not be combined with --tolerate";
             default -> null;
         };
         if (problem == null && Axis.parse(assignment).values().size() > 1) {
-            problem = "must have one value in a scorecard" + (field.equals("nodes") ? "; use --sizes for scaling" : "");
+            problem = "must have one value in a scorecard"
+                    + (field.equals("nodes") ? "; use --sizes for scaling, or " : "; ") + alternative(inputs);
         }
         if (problem != null) {
             throw new InvalidInputException("--set " + assignment + " " + problem);
@@ -176,18 +203,19 @@ final class ScorecardOptions {
     }
 
     /** Returns how to run the same protocols in one scenario. */
-    private String alternative(List<String> protocols, List<String> assignments) {
+    private String alternative(ExperimentOptions inputs) {
+        List<String> protocols = inputs.scenarios();
         if (protocols.stream().anyMatch(ScorecardOptions::isScenario)
-                || assignments.stream().anyMatch(OPTION_OF_PROTOCOL.asMatchPredicate())) {
+                || inputs.assignments().stream().anyMatch(OPTION_OF_PROTOCOL.asMatchPredicate())) {
             return "write a scenario file for each, and use " + CommandLines.mention("compare FIRST.yaml SECOND.yaml");
         }
-        List<String> arguments = new ArrayList<>(List.of(
-                "sweep",
-                scenario == null ? protocols.get(0) : scenario,
-                "--set",
-                "protocol=" + String.join(",", protocols)));
-        assignments.forEach(assignment -> arguments.addAll(List.of("--set", assignment)));
-        return "use " + CommandLines.withProtocols(arguments);
+        RewrittenCommand command = inputs.rewritten().ofProtocols(protocols);
+        if (scenario != null) {
+            command.of(scenario).removing("--scenario");
+        }
+        OWN.forEach(command::without);
+        return command.as(inputs.isGiven(Setting.ARM) ? Verb.COMPARE : Verb.SWEEP)
+                .advice();
     }
 
     /** Runs the scorecard and returns the exit code. Its page and capsules go to {@code out}, if that is given. */

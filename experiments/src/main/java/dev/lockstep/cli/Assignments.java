@@ -1,0 +1,74 @@
+package dev.lockstep.cli;
+
+import dev.lockstep.sweep.Axis;
+import dev.lockstep.sweep.SweepParameter;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * The values of {@code --set}.
+ *
+ * @param all in the order of the command line
+ * @param lists those that give a field several values
+ */
+record Assignments(List<String> all, List<String> lists) {
+
+    /** Reads every comma outside brackets and quotes as a separator. */
+    static Assignments asLists(List<String> all) {
+        return new Assignments(all, all.stream().filter(SweepParameter::isList).toList());
+    }
+
+    /**
+     * Reads a text with commas as one value if its field accepts it, as {@code description} does, and otherwise as a list.
+     *
+     * @param application applies assignments, and throws an {@link IllegalArgumentException} if they are invalid
+     */
+    static Assignments asValuesOrLists(List<String> all, Consumer<List<String>> application) {
+        Assignments asLists = asLists(all);
+        if (asLists.lists.isEmpty() || isValid(all, application)) {
+            return new Assignments(all, List.of());
+        }
+        return new Assignments(
+                all,
+                asLists.lists.stream()
+                        .filter(list -> asLists.lists.size() == 1 || !isValid(asLists.firstCellBut(list), application))
+                        .toList());
+    }
+
+    private static boolean isValid(List<String> assignments, Consumer<List<String>> application) {
+        try {
+            application.accept(assignments);
+            return true;
+        } catch (IllegalArgumentException invalid) {
+            return false;
+        }
+    }
+
+    private List<String> firstCellBut(String whole) {
+        return all.stream()
+                .map(assignment -> assignment.equals(whole) ? whole : inFirstCell(assignment))
+                .toList();
+    }
+
+    /** Returns an assignment of the first value. */
+    String inFirstCell(String assignment) {
+        if (!lists.contains(assignment)) {
+            return assignment;
+        }
+        Axis axis = Axis.parse(assignment);
+        return axis.path() + "=" + axis.values().get(0);
+    }
+
+    /** Returns those that give a field one value. */
+    List<String> fixed() {
+        return all.stream().filter(assignment -> !lists.contains(assignment)).toList();
+    }
+
+    /** Returns an assignment as a parameter of a grid. */
+    Axis axis(String assignment) {
+        int equals = assignment.indexOf('=');
+        return lists.contains(assignment) || equals < 1
+                ? Axis.parse(assignment)
+                : new Axis(assignment.substring(0, equals).strip(), List.of(assignment.substring(equals + 1)));
+    }
+}

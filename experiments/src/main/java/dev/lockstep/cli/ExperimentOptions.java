@@ -1,0 +1,252 @@
+package dev.lockstep.cli;
+
+import com.google.common.base.Suppliers;
+import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.experiment.Setting;
+import dev.lockstep.experiment.Setup;
+import dev.lockstep.experiment.Verb;
+import dev.lockstep.metric.MetricConstants;
+import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.node.Internal;
+import dev.lockstep.scenario.Catalog;
+import dev.lockstep.scenario.CatalogEntry;
+import dev.lockstep.scenario.ExperimentParameters;
+import dev.lockstep.scenario.MetricSelection;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.sweep.Seeds;
+import dev.lockstep.sweep.Sweep;
+import java.io.File;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+
+/**
+ * The arguments that describe an experiment, which every measuring command has. A command gets them from
+ * {@link Subcommand#accept}. Before it executes, the settings that its {@link Verb} refuses are rejected with a command that works.
+ *
+ * <p>A command runs the {@link #setup}. One that has a path of its own for a single scenario takes the {@link #scenario} unless
+ * there {@linkplain #hasSeveralCells are several cells}.
+ */
+@Internal
+public final class ExperimentOptions {
+
+    private final Verb verb;
+    private final CommandSession session;
+    private final Map<Setting, String> descriptions = new EnumMap<>(Setting.class);
+    private final ExportOption export = new ExportOption();
+    private Map<Setting, ArgSpec> arguments = Map.of();
+    private Consumer<List<String>> binder = this::bind;
+
+    /** Read once, because the file may be a stream. */
+    private final Supplier<CatalogEntry> entry =
+            Suppliers.memoize(() -> ScenarioSource.find(scenarios().get(0)))::get;
+
+    private final Supplier<Assignments> split = Suppliers.memoize(this::split)::get;
+
+    ExperimentOptions(Verb verb, CommandSession session) {
+        this.verb = verb;
+        this.session = session;
+    }
+
+    /** Replaces the help text of a setting's argument, such as one that states the command's default. */
+    public ExperimentOptions describing(Setting setting, String description) {
+        descriptions.put(setting, description);
+        return this;
+    }
+
+    /** Sets how a command without a scenario applies assignments. It throws an {@link IllegalArgumentException} for invalid ones. */
+    public ExperimentOptions applyingWith(Consumer<List<String>> application) {
+        binder = application;
+        return this;
+    }
+
+    void addTo(CommandSpec command) {
+        arguments = ExperimentArguments.addTo(command, verb, descriptions, export);
+    }
+
+    // The arguments as typed
+
+    /** Returns the operands: none or one, and any number for {@code compare}. */
+    public List<String> scenarios() {
+        return texts(Setting.SCENARIO);
+    }
+
+    /** Returns the values of {@code --set}, and {@code --duration} as one of them. {@code real} applies the {@link #duration} itself. */
+    public List<String> assignments() {
+        List<String> all = new ArrayList<>(texts(Setting.SET));
+        if (verb != Verb.REAL) {
+            duration().ifPresent(length -> all.add("duration=" + length));
+        }
+        return all;
+    }
+
+    public Optional<String> duration() {
+        return texts(Setting.DURATION).stream().findFirst();
+    }
+
+    public Optional<String> seeds() {
+        return texts(Setting.SEEDS).stream().findFirst();
+    }
+
+    public List<String> arms() {
+        return texts(Setting.ARM);
+    }
+
+    public List<String> measures() {
+        return texts(Setting.MEASURE);
+    }
+
+    public List<String> thresholds() {
+        return texts(Setting.THRESHOLD);
+    }
+
+    public @Nullable Path out() {
+        return argument(Setting.OUT).getValue();
+    }
+
+    public @Nullable Integer parallel() {
+        return argument(Setting.PARALLEL).getValue();
+    }
+
+    public ExportOption export() {
+        return export;
+    }
+
+    private ArgSpec argument(Setting setting) {
+        return Objects.requireNonNull(arguments.get(setting));
+    }
+
+    private List<String> texts(Setting setting) {
+        return List.copyOf(argument(setting).stringValues());
+    }
+
+    // The experiment
+
+    /** Returns the number of concurrent runs. */
+    public int workers() {
+        return Sweep.requireWorkers(
+                Objects.requireNonNullElse(parallel(), Runtime.getRuntime().availableProcessors()));
+    }
+
+    /** Returns the catalog entry or the file that the first operand names. */
+    public CatalogEntry entry() {
+        return entry.get();
+    }
+
+    /** Returns whether there are arms, or a field has several values. */
+    public boolean hasSeveralCells() {
+        return isGiven(Setting.LIST) || isGiven(Setting.ARM) || scenarios().size() > 1;
+    }
+
+    /**
+     * Returns the scenario of the only cell, which records the metrics of {@code --measure}.
+     *
+     * @param registry the metrics that the command can measure in a scenario
+     */
+    public Scenario scenario(Function<Scenario, MetricRegistry> registry) {
+        Scenario scenario = bind(assignments());
+        MetricSelection selection = MetricConstants.select(measures(), () -> registry.apply(scenario));
+        Scenario measured = MetricRegistry.measuring(scenario, selection);
+        selection.names().forEach(name -> registry.apply(measured).require("--measure", name));
+        return measured;
+    }
+
+    /** Returns the experiment, with one cell or several. Its cells are validated when it is prepared. */
+    public Setup setup() {
+        return setup(List.of());
+    }
+
+    /** Like {@link #setup()}, with the values of {@code compare --variant}. */
+    public Setup setup(List<String> variants) {
+        Setup cells = new TypedGrid(entry(), scenarios(), split.get(), arms(), variants).setup();
+        MetricSelection selection = MetricConstants.select(
+                measures(), () -> cells.cells(Seeds.range(1, 1)).plan().metrics());
+        return cells.withOptions(seeds().map(Seeds::parse).orElse(null), selection, thresholds(), workers(), out());
+    }
+
+    /** Only {@code run} and a grid have parameters of an experiment: elsewhere they are unknown fields. */
+    private Scenario bind(List<String> assignments) {
+        if (verb != Verb.RUN) {
+            return ScenarioSource.changed(entry(), assignments);
+        }
+        Scenario scenario = ScenarioSource.changed(
+                entry(),
+                assignments.stream()
+                        .filter(assignment -> !ExperimentParameters.isAssignment(assignment))
+                        .toList());
+        ExperimentParameters.changed(
+                entry(),
+                assignments.stream().filter(ExperimentParameters::isAssignment).toList());
+        return scenario;
+    }
+
+    private Assignments split() {
+        boolean alwaysTookLists = verb == Verb.SWEEP || verb == Verb.COMPARE;
+        return alwaysTookLists
+                ? Assignments.asLists(assignments())
+                : Assignments.asValuesOrLists(assignments(), binder);
+    }
+
+    // Refusals
+
+    /** Returns whether the command line has a setting. */
+    public boolean isGiven(Setting setting) {
+        return switch (setting) {
+            case LIST -> !split.get().lists().isEmpty();
+            case PROTOCOL -> !scenarios().isEmpty() && scenarios().stream().allMatch(ExperimentOptions::isProtocol);
+            case SCENARIO -> !scenarios().stream().allMatch(ExperimentOptions::isProtocol);
+            case EXPORT -> export.isGiven();
+            default ->
+                arguments.containsKey(setting)
+                        && !argument(setting).stringValues().isEmpty();
+        };
+    }
+
+    private static boolean isProtocol(String operand) {
+        return Catalog.named(operand).isEmpty()
+                && !new File(operand).isFile()
+                && Catalog.ofProtocol(operand).isPresent();
+    }
+
+    /** Returns the command line, to be rewritten for a message. */
+    public RewrittenCommand rewritten() {
+        return new RewrittenCommand(session, scenarios(), split.get());
+    }
+
+    void rejectRefused() {
+        for (Setting setting : Setting.values()) {
+            Verb.Instead instead = verb.refusal(setting).orElse(null);
+            if (instead != null && isGiven(setting)) {
+                throw new InvalidInputException(typed(setting) + " does not apply to " + verb.command() + ", which "
+                        + instead.reason() + "; "
+                        + rewritten().following(verb, setting, instead).advice());
+            }
+        }
+    }
+
+    private String typed(Setting setting) {
+        return switch (setting) {
+            case SCENARIO, PROTOCOL -> String.join(" ", scenarios());
+            case LIST -> "the list " + split.get().lists().get(0);
+            default -> setting.option();
+        };
+    }
+
+    /** Returns the options that give the same cell again, for a command that repeats a run. */
+    public List<String> assignmentOptions() {
+        return assignments().stream()
+                .flatMap(assignment -> Stream.of("--set", assignment))
+                .toList();
+    }
+}

@@ -1,0 +1,58 @@
+package dev.lockstep.cli.study;
+
+import dev.lockstep.cli.CommandSession;
+import dev.lockstep.cli.ExperimentOptions;
+import dev.lockstep.cli.Exports;
+import dev.lockstep.experiment.Setup;
+import dev.lockstep.node.Internal;
+import dev.lockstep.report.ComparisonOutput;
+import dev.lockstep.report.GridOutput;
+import dev.lockstep.report.Outcome;
+import dev.lockstep.report.SweepOutput;
+import dev.lockstep.runner.SweepTask;
+import dev.lockstep.sweep.Seeds;
+import dev.lockstep.sweep.SweepExecution;
+import dev.lockstep.sweep.SweepFolder;
+import dev.lockstep.sweep.SweepMetrics;
+import dev.lockstep.sweep.SweepPlan;
+import dev.lockstep.threshold.Thresholds;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * Simulates every cell of an experiment for {@code run} and {@code compare}. Arms are compared with the first if there are at least
+ * two seeds.
+ *
+ * @param smallest the smallest difference between arms that is a finding
+ */
+@Internal
+public record GridRun(Setup setup, Seeds seeds, double smallest, ExperimentOptions inputs, CommandSession session) {
+
+    /** Validates the whole grid, runs it, and prints and saves its outcome. */
+    public Outcome run() {
+        SweepExecution execution = setup.prepare(seeds);
+        SweepPlan plan = execution.plan();
+        plan.cells().forEach(cell -> session.requireWatchable(cell.scenario()));
+        SweepOutput output = output(execution);
+        Thresholds thresholds = Thresholds.parse(setup.thresholds(), plan.metrics());
+        if (plan.choice().experiment() != null) {
+            inputs.export().rejectWith("a sweep of experiment parameters");
+        }
+        Path out = setup.directory();
+        Exports exports = inputs.export().parse(session, out, List.of());
+        if (out != null) {
+            session.claimOutput(out);
+            SweepFolder.requireFree(out);
+        }
+        SweepTask task = new SweepTask(execution, output).evaluating(thresholds).savingTo(out, false);
+        return SweepExport.run(task, plan, exports, setup.metrics(), setup.workers(), session);
+    }
+
+    private SweepOutput output(SweepExecution execution) {
+        if (!setup.isComparison() || seeds.count() < 2) {
+            return new GridOutput(execution, setup.metrics());
+        }
+        SweepMetrics.requireShared(setup.metrics(), execution.plan().cells());
+        return new ComparisonOutput(execution, setup.metrics(), smallest);
+    }
+}
