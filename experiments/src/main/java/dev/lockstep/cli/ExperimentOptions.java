@@ -15,6 +15,7 @@ import dev.lockstep.scenario.MetricSelection;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.sweep.Sweep;
+import dev.lockstep.sweep.Variant;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -168,7 +169,7 @@ public final class ExperimentOptions {
     }
 
     /** Like {@link #setup()}, with the values of {@code compare --variant}. */
-    public Setup setup(List<String> variants) {
+    public Setup setup(List<Variant> variants) {
         Setup cells = new TypedGrid(entry(), scenarios(), split.get(), arms(), variants).setup();
         MetricSelection selection = MetricConstants.select(
                 measures(), () -> cells.cells(Seeds.range(1, 1)).plan().metrics());

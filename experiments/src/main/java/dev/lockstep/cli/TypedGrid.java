@@ -25,7 +25,7 @@ record TypedGrid(
         List<String> scenarios,
         Assignments assignments,
         List<String> changes,
-        List<String> variants) {
+        List<Variant> variants) {
 
     Setup setup() {
         if (scenarios.size() > 1 || !changes.isEmpty()) {
@@ -54,8 +54,8 @@ record TypedGrid(
         for (Axis axis : axes) {
             setup = setup.varying(axis);
         }
-        for (String variant : variants) {
-            setup = setup.withVariant(Variant.parse(variant));
+        for (Variant variant : variants) {
+            setup = setup.withVariant(variant);
         }
         for (int i = 1; i < trees.size(); i++) {
             ScenarioTree other = trees.get(i);

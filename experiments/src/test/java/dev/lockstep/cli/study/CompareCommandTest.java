@@ -156,7 +156,7 @@ class CompareCommandTest {
         assertThat(LockstepMapper.json().readTree(json.out).get("pairs").intValue())
                 .isEqualTo(3);
         assertThat(run("compare", "--stored", first, other, "--set", "nodes=3").err)
-                .contains("must not be combined with SCENARIO, --arm, --set, --variant or --out");
+                .contains("must not be combined with SCENARIO, --arm, --set, --duration, --variant or --out");
         assertThat(run("compare", "--stored", first).err).contains("--stored");
     }
 
