@@ -1,0 +1,70 @@
+package dev.lockstep.cli.run;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.cli.CapturedOutput;
+import dev.lockstep.cli.Lockstep;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RunGridTest {
+
+    @TempDir
+    private Path directory;
+
+    private record Output(int exitCode, String text) {}
+
+    private static Output lockstep(String command, String... options) {
+        CapturedOutput text = new CapturedOutput();
+        PrintStream stream = new PrintStream(text, true, UTF_8);
+        String[] words = Stream.concat(
+                        Stream.of(command, "raft", "--duration=2s", "--set=workload.rate=20", "--summary"),
+                        Stream.of(options))
+                .toArray(String[]::new);
+        return new Output(Lockstep.execute(words, stream, stream), text.toString(UTF_8));
+    }
+
+    @Test
+    void aListPrintsTheSweepOfOneSeed() {
+        Output run = lockstep("run", "--set=nodes=3,5");
+
+        assertThat(run).isEqualTo(lockstep("sweep", "--set=nodes=3,5", "--seeds=1"));
+        assertThat(run.exitCode).isZero();
+    }
+
+    @Test
+    void aTextWithCommasThatItsFieldAcceptsIsOneValue() {
+        assertThat(lockstep("run", "--set=name=a,b").text).startsWith("a,b: raft, 5 nodes");
+        assertThat(lockstep("run", "--set=name=a,b", "--set=nodes=3,5").text)
+                .contains("raft, 3 or 5 nodes", "; name=a,b\n");
+    }
+
+    @Test
+    void anInvalidCellIsRejectedBeforeAnyRun() {
+        Output output = lockstep("run", "--set=nodes=3,none", "--out=" + directory.resolve("out"));
+
+        assertThat(output.exitCode).isEqualTo(2);
+        assertThat(output.text).contains("nodes=none");
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    @Test
+    void aFailedCheckInALaterCellFailsTheCommand() {
+        Output output = lockstep("run", "--set=eventLimit=1000000,300", "--out=" + directory);
+
+        assertThat(output.exitCode).as(output.text).isOne();
+        assertThat(directory.resolve("capsules")).isNotEmptyDirectory();
+    }
+
+    @Test
+    void aPictureOfSeveralCellsIsRefusedWithTheCommandForTheFirst() {
+        Output output = lockstep("run", "--set=nodes=3,5", "--picture=" + directory.resolve("run.html"));
+
+        assertThat(output.exitCode).isEqualTo(2);
+        assertThat(output.text).contains("--set nodes=3 --picture");
+    }
+}
