@@ -2,6 +2,7 @@ package dev.lockstep.story;
 
 import dev.lockstep.check.Contradiction;
 import dev.lockstep.data.DurationText;
+import dev.lockstep.data.NumberFormats;
 import dev.lockstep.protocol.KeyValueOperation;
 import dev.lockstep.protocol.Operation;
 import dev.lockstep.protocol.OperationText;
@@ -10,7 +11,6 @@ import dev.lockstep.protocol.Value;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -131,8 +131,8 @@ record Conflict(
                     + interval(operation));
         }
         if (shown.size() < operations.size()) {
-            lines.add(String.format(
-                    Locale.ROOT, "  and %,d earlier writes that these observe", operations.size() - shown.size()));
+            lines.add("  and " + NumberFormats.counted(operations.size() - shown.size(), "earlier write")
+                    + " that these observe");
         }
         lines.add("no order exists:");
         reasons().forEach(reason -> lines.add("  " + reason));

@@ -152,7 +152,7 @@ final class TradeOffs {
                 Score lost = column.score(Criterion.LOST_WRITES);
                 anomalies.add(
                         isQuantified(lost)
-                                ? "loses " + ScoreText.withUnit(lost) + " acknowledged writes under faults"
+                                ? "loses " + acknowledgedWrites(ScoreText.withUnit(lost)) + " under faults"
                                 : "lost acknowledged writes under faults" + observed(lost));
             }
             if (!anomalies.isEmpty()) {
@@ -166,6 +166,10 @@ final class TradeOffs {
             clauses.add(names(clean) + " had no stale read and lost no write");
         }
         return clauses.isEmpty() ? "" : String.join("; ", clauses) + ".";
+    }
+
+    private static String acknowledgedWrites(String amount) {
+        return amount + (amount.equals("1") ? " acknowledged write" : " acknowledged writes");
     }
 
     private String byzantine() {

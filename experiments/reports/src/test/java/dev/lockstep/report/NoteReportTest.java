@@ -64,6 +64,20 @@ class NoteReportTest {
         assertThat(counts(load.formatted(40)).notes()).isEmpty();
     }
 
+    @Tag("ci")
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "workload: {openLoop: {rate: 5, stop: 5s}} | end the load and the window later, or raise",
+                "workload: {openLoop: {rate: 5}}, window: {until: 5s} | end the load and the window later, or raise",
+                "workload: {openLoop: {rate: 5, stop: 8s}} | raise duration or"
+            })
+    void aLongerRunIsSuggestedOnlyIfItAddsRequestsToTheWindow(String fields, String advice) {
+        assertThat(new NoteReport(counts("protocol: gossip, duration: 8s, " + fields)).notes())
+                .anyMatch(note -> note.endsWith("; for 100 or more, " + advice + " workload.openLoop.rate"));
+    }
+
     @Test
     void aStoredNoteOfADeletedKindIsReadAndOmitted() {
         assertThat(stored(List.of(new RunNote(Kind.RETRY_BEFORE_ELECTION, "retryTimeout=2s", 0)))

@@ -76,6 +76,12 @@ class TradeOffsTest {
                 .isEqualTo("a lost acknowledged writes under faults with 1 of 2 seeds.");
     }
 
+    @Test
+    void oneLostWriteIsSingular() {
+        assertThat(conclusions(score(LOST_WRITES, 1, 1, 1), score(LOST_WRITES, 2, 2, 2)))
+                .isEqualTo("a loses 1 acknowledged write under faults; b loses 2 acknowledged writes under faults.");
+    }
+
     @Tag("ci")
     @Test
     void aProtocolWhoseIntervalIsBelowAnotherIsNeverACandidate() {

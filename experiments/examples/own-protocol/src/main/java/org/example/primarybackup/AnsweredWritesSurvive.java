@@ -35,7 +35,8 @@ final class AnsweredWritesSurvive implements Invariant {
         failovers++;
         if (became.sequence() < answered) {
             throw violation("node " + node + " became primary of view " + became.view() + " with " + became.sequence()
-                            + " writes, but clients have answers that depend on " + answered)
+                            + (became.sequence() == 1 ? " write" : " writes")
+                            + ", but clients have answers that depend on " + answered)
                     .rule("primary-lacks-write")
                     .nodes(node)
                     .term(became.view())

@@ -5,6 +5,7 @@ import com.google.common.collect.MultimapBuilder;
 import dev.lockstep.check.Undecided;
 import dev.lockstep.check.ViolationFacts;
 import dev.lockstep.data.DurationText;
+import dev.lockstep.data.NumberFormats;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.fault.FaultType;
@@ -208,7 +209,10 @@ final class ExcessFaults {
         }
         long acknowledged = writes.rolledBackBy(fault, group).orElse(0);
         return quoted(fault) + " (lost " + lost
-                + (acknowledged == 0 ? "" : ", from a period with " + acknowledged + " acknowledged writes") + ")";
+                + (acknowledged == 0
+                        ? ""
+                        : ", from a period with " + NumberFormats.counted(acknowledged, "acknowledged write"))
+                + ")";
     }
 
     private Stream<String> clockDrift(List<NodeFault> faults) {
