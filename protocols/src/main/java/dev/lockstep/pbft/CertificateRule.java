@@ -49,6 +49,9 @@ final class CertificateRule implements NewViewRule {
             }
         }
         Held stable = latest.checkpoints().get(0);
+        // The highest view wins, however many replicas report a lower one. A batch that was prepared in view 1 may
+        // have been missed by the view change, and replaced by one that committed in view 2. The reverse cannot
+        // happen: every view after a commit orders the committed batch again.
         Map<Long, Prepared> best = new TreeMap<>();
         long last = stable.sequence();
         for (ViewChange viewChange : viewChanges) {

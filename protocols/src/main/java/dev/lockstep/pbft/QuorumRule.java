@@ -118,6 +118,9 @@ public final class QuorumRule implements NewViewRule {
 
     /** Condition A2: f + 1 replicas pre-prepared the batch in the claimed view or a later one. */
     private boolean isPrePrepared(List<ViewChange> viewChanges, Prepared claim) {
+        // Without certificates, a faulty replica can claim that it prepared any batch in a late view, and that claim
+        // would satisfy A1 and displace a committed batch. Among f + 1 witnesses, a correct one really accepted the
+        // batch.
         int vouching = 0;
         for (ViewChange viewChange : viewChanges) {
             vouching += vouches(viewChange, claim) ? 1 : 0;

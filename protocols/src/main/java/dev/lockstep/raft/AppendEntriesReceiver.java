@@ -43,6 +43,9 @@ final class AppendEntriesReceiver {
         store(context, previous, message.entries()); // 3. and 4.
         follower.verifiedIndex = Math.max(follower.verifiedIndex, message.lastIndex());
         follower.round = Math.max(follower.round, message.round());
+        // This message vouches for the log only up to its last index, so it commits no further. If it matches at
+        // index 9 and the leader has committed 11, this server's entries 10 and 11 may still be those of a deposed
+        // leader.
         long known = Math.max(server.commitIndex, message.lastIndex());
         applier.commitTo(context, Math.min(message.leaderCommit(), message.lastIndex()), false); // 5.
         checkAtMost(server.commitIndex, known, "a message commits only the entries that it has matched");
@@ -85,6 +88,8 @@ final class AppendEntriesReceiver {
 
     /** Skips the entries that the log already has, truncates a conflicting suffix, and appends the rest. */
     private void store(NodeContext context, long previous, LogSlice entries) {
+        // Only a conflict may truncate the log, because messages can be late or duplicated. If entries 5 and 6 arrive
+        // again after entry 7, cutting the log behind them would delete an entry that the leader has already counted.
         int known = 0;
         while (known < entries.size()
                 && server.log.matches(previous + known + 1, entries.get(known).term())) {
@@ -123,6 +128,8 @@ final class AppendEntriesReceiver {
     }
 
     private void acknowledge(NodeContext context, Follower follower) {
+        // The leader commits on the strength of this index. An entry beyond the durable index could vanish in a power
+        // failure, and one beyond the verified index may differ from the leader's.
         long index = Math.min(follower.verifiedIndex, server.log.durableIndex());
         checkAtMost(index, server.log.durableIndex(), "only durable entries are acknowledged");
         checkAtMost(index, follower.verifiedIndex, "only entries of this leader are acknowledged");

@@ -73,6 +73,8 @@ final class Replication {
         if (server.options.requests().deduplicateAcrossTerms()) {
             inheritRequests(leader);
         }
+        // Only an entry of this term can advance the commit index. Without the no-op, inherited entries would stay
+        // uncommitted until a client writes, and the leader could not tell which of them a read must see.
         append(context, new LogEntry(server.term(), Command.NoOp.INSTANCE));
         release(context, leader);
         if (!options.parallelDiskWrite()) {
@@ -170,6 +172,9 @@ final class Replication {
      * for the disk, and releases the next batch.
      */
     void onSynced(NodeContext context, Leader leader) {
+        // The leader may send entries before its own disk has them, so it counts itself only now. Otherwise, among
+        // three servers, one follower's acknowledgement would commit an entry that is on a single disk. After a power
+        // failure, the leader and the other follower could form a majority without it.
         leader.matchIndexes.raise(server.id, server.log.durableIndex());
         advanceCommitIndex(context, leader);
         if (server.log.durableIndex() < leader.releasedIndex) {
@@ -184,6 +189,8 @@ final class Replication {
 
     /** Handles a successful AppendEntries: updates the follower's nextIndex and matchIndex (Figure 2). */
     void onAppended(NodeContext context, Leader leader, int follower, Appended reply) {
+        // A reply from an earlier term describes a log that may have been overwritten since, even if this server led
+        // that term too. Counting it could commit an entry that the follower does not have.
         if (reply.term() != server.term()
                 || !leader.sendsTo(follower)
                 || !leader.progress[follower].isSinceFirstRound(reply.round())) {
@@ -503,6 +510,15 @@ final class Replication {
      * (§5.3, §5.4.2).
      */
     private void advanceCommitIndex(NodeContext context, Leader leader) {
+        // A majority does not make an entry of an earlier term safe, because voters compare only the last entries of
+        // two logs. In Figure 8 of the paper, with five servers:
+        // 1. S1 leads term 2, and its entry at index 2 reaches only S2.
+        // 2. S5 wins term 3 with the votes of S3 and S4, and stores another entry at index 2, which reaches nobody.
+        // 3. S1 wins term 4, and copies its old entry to S3. A majority now stores it.
+        // 4. S1 crashes. S5's log ends in term 3, so S2, S3 and S4 can elect it, and it overwrites index 2.
+        // Had S1 committed in step 3, an acknowledged write would be lost. So it waits until a majority stores an entry
+        // of its own term, 4. Those servers refuse S5, whose last term is lower, and any other candidate that lacks the
+        // entry, which makes it and all entries before it safe.
         long index = leader.matchIndexes.majorityIndex();
         context.sometimes(
                 index > server.commitIndex && server.log.termAt(index) < server.term(),

@@ -129,6 +129,8 @@ final class Prober {
     }
 
     private void probeIndirectly(NodeContext context) {
+        // A missing ack may be the fault of one link, or of one lost datagram. Helpers reach the target over other
+        // links, so that a single bad path does not make the whole group suspect a healthy member.
         checkNot(acked, "only an unanswered probe needs helpers");
         isIndirect = true;
         context.emit(FaultSymptom.PING_TIMEOUT);

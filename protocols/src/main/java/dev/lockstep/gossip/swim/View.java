@@ -53,6 +53,9 @@ final class View {
 
     /** Returns whether an update with this status and incarnation takes precedence over the member's current entry. */
     boolean isOverridden(int member, Status status, int incarnation) {
+        // Updates circulate in any order. If "alive" won at an equal incarnation, an old copy of it would cancel the
+        // suspicion of a crashed member, or revive a dead one. A member that is suspected at incarnation 3 refutes
+        // that with "alive" at 4, which late copies of the suspicion cannot override.
         int entry = entry(member);
         Status before = Status.of(entry & STATUS_MASK);
         int known = entry >>> STATUS_BITS;

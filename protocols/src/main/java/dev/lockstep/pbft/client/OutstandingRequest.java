@@ -152,6 +152,9 @@ final class OutstandingRequest {
      */
     @Nullable
     Outcome result(Reply reply, int committedNeeded, int allNeeded) {
+        // A committed result is final, so one correct replica among the matching replies proves it. That takes f + 1
+        // replies, or more if reads bypass ordering. A tentative result can be rolled back by a view change, and a
+        // read-only result is not ordered at all, so those need a quorum.
         long digest = reply.resultDigest();
         boolean enough =
                 all.count(vote(reply)) >= allNeeded || (!readOnly && committed.count(digest) >= committedNeeded);
