@@ -71,7 +71,7 @@ class ManualTest {
                 .redirectOutput(ProcessBuilder.Redirect.INHERIT)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
-        // nobody types what commands would read
+        // a command that reads standard input must see its end instead of waiting
         process.getOutputStream().close();
         assertThat(process.waitFor()).isZero();
     }

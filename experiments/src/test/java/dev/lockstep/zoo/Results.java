@@ -28,12 +28,12 @@ final class Results {
         strategies.forEach(strategy -> outcomes.put(strategy, new HashMap<>()));
     }
 
-    /** There is a mutant; one that does no harm is not hunted. */
+    /** Registers a mutant. If {@code harmless} gives a reason why it is no bug, it is not searched for. */
     synchronized void add(String mutant, @Nullable String harmless) {
         mutants.put(mutant, harmless == null ? "" : harmless);
     }
 
-    /** A hunt is over. */
+    /** Records the outcome of one strategy's search for a mutant. */
     synchronized void found(String mutant, String strategy, Hunt.Outcome outcome) {
         of(strategy).put(mutant, outcome);
     }

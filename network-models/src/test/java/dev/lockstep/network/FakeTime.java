@@ -12,14 +12,14 @@ final class FakeTime {
         due.add(new Due(atNanos, asked++, action));
     }
 
-    /** Lets all happen that is due up to this time. */
+    /** Runs the actions that are due up to this time, in order. */
     void passUntil(long nanos) {
         while (!due.isEmpty() && due.element().atNanos <= nanos) {
             due.remove().action.run();
         }
     }
 
-    /** Lets all happen that is ever due. */
+    /** Runs all scheduled actions, including those that they schedule. */
     void pass() {
         passUntil(Long.MAX_VALUE);
     }

@@ -18,7 +18,10 @@ import java.util.BitSet;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Promises are made to correct nodes, and who breaks them is named. Four replicas, so that f is 1, and a client. */
+/**
+ * Checks that the invariants ignore what Byzantine nodes do, and name them in a violation. The cluster has four
+ * replicas (f = 1) and one client.
+ */
 class ByzantineInvariantsTest {
 
     private static final int CLIENT = 4;

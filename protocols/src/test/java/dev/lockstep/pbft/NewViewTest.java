@@ -196,7 +196,10 @@ class NewViewTest {
         primary.receive(viewChange.replica(), viewChange).receive(by, primary.ack(by, viewChange));
     }
 
-    /** One view change twice in the place of three; or another batch at the end. */
+    /**
+     * Falsifies a new-view message. With {@code twice}, it repeats one view-change message in place of the third;
+     * otherwise, it omits the chosen batches.
+     */
     private static NewView edited(NewView truth, boolean twice) {
         if (truth instanceof SignedNewView right) {
             List<ViewChange> others = new ArrayList<>(right.viewChanges().subList(0, 2));

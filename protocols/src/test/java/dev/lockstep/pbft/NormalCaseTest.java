@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** OSDI'99 §4.2 in whole clusters: how many messages it takes, and how long. */
+/** Checks the message count and latency of normal-case operation (OSDI'99 §4.2) in whole clusters. */
 class NormalCaseTest {
 
     private static final PbftOptions UNBATCHED =
@@ -49,9 +49,11 @@ class NormalCaseTest {
                 .isEqualTo(messages);
     }
 
-    // one-way delays of max(0, N(250 ms, 50 ms)) and no processing cost, averaged over 2,000 decisions: the standard
-    // error is below 1 ms, so that a right model fails with a probability below one in a million
-
+    /**
+     * Compares the mean commit latency of 2,000 decisions with published values, for one-way delays of max(0, N(250 ms,
+     * 50 ms)) and no processing cost. The standard error is below 1 ms, so a correct model fails with a probability
+     * below one in a million.
+     */
     @Tag("ci")
     @ParameterizedTest
     @CsvSource({"4, 733.5", "16, 793.8"})
@@ -60,9 +62,10 @@ class NormalCaseTest {
                 .isCloseTo(publishedMillis, within(0.007 * publishedMillis));
     }
 
-    // the same against the formula, for other delays and with silent replicas; both means have standard errors below
-    // 0.4 %
-
+    /**
+     * Compares the mean commit latency with the prediction of {@link ThreeHops}, for three distributions of delay and
+     * with crashed replicas. Both means have standard errors below 0.4 %.
+     */
     @Tag("validation")
     @ParameterizedTest
     @CsvSource({"4, 0", "4, 1", "5, 1", "6, 0", "7, 0", "7, 1", "7, 2", "10, 3", "13, 2", "16, 5"})
@@ -102,7 +105,7 @@ class NormalCaseTest {
         return IntStream.range(replicas - silent, replicas);
     }
 
-    /** Mean over 2,000 decisions, the last replicas being down. */
+    /** Returns the mean commit latency of 2,000 decisions while the last {@code silent} replicas are down. */
     private static double commitMillis(int replicas, int silent, Distribution delay) {
         return commitMillis(
                 replicas,

@@ -14,12 +14,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** OSDI'99 §4.4 and §4.5.2, giving up a view. */
+/** Checks when a replica starts or joins a view change, and what it reports (OSDI'99 §4.4 and §4.5.2). */
 class ViewChangeTest {
 
     private static final long TIMEOUT = OPTIONS.viewChangeTimeout().toNanos();
 
-    // giving up a primary
+    // starting and joining a view change
 
     @Test
     void aBackupThatWaitsTooLongForARequestAsksForTheNextView() {
@@ -91,7 +91,7 @@ class ViewChangeTest {
         assertThat(backup.sentTo(1, ViewChange.class).get(0).view()).isEqualTo(5);
     }
 
-    // what a replica tells
+    // the content of a view-change message
 
     @ParameterizedTest
     @EnumSource(Authentication.class)

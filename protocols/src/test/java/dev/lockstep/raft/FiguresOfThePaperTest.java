@@ -13,17 +13,17 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Figures 7 and 8 of the paper, played by whole clusters. The servers S1, S2, ... of the figures are 0, 1, ... here. */
+/** Runs Figures 7 and 8 of the Raft paper on whole clusters. The figures' servers S1, S2, ... have the ids 0, 1, ... */
 class FiguresOfThePaperTest {
 
-    /** One entry in a message, so that a message can be lost without the one before it. */
+    /** Each message has at most one entry, so that a test can deliver one entry and drop the next. */
     private static final RaftOptions OPTIONS = ServerUnderTest.PAPER
             .withTimeouts(Duration.ofMillis(150), Duration.ofMillis(300), Duration.ofMillis(50))
             .withBatches(Duration.ZERO, 1, 1 << 20);
 
     private static final Duration A_WHILE = Duration.ofMillis(500);
 
-    /** Figure 7: the leader of term 8 and the six followers, whose logs lack entries, have too many, or both. */
+    /** Figure 7: the leader of term 8 repairs six logs that have missing entries, extra entries, or both. */
     @Test
     void figure7AllSixLogsAreBroughtToTheLeadersAtOnce() {
         LogEntry[][] logs = {
@@ -50,19 +50,19 @@ class FiguresOfThePaperTest {
         }
     }
 
-    /** Figure 8, (a) to (d): an entry of term 2 on a majority of the disks is overwritten, so it was not committed. */
+    /** Figure 8 (a) to (d): an entry of term 2 reaches a majority and is still overwritten, so it must not commit. */
     @Test
     void figure8AnEntryOfAnOlderTermOnAMajorityIsNotCommittedAndMayGo() {
         ScriptedCluster cluster = playFigure8UpToC((from, to, message) -> nothingOfTerm4(to, message));
 
-        // (c) S1, S2 and S3 have the entry
+        // (c) S1, S2 and S3 store the entry of term 2, but nobody commits it
         assertThat(List.of(cluster.logTerms(0), cluster.logTerms(1), cluster.logTerms(2)))
                 .containsExactly(List.of(1L, 2L, 4L), List.of(1L, 2L), List.of(1L, 2L));
         for (int server = 0; server < 4; server++) {
             assertThat(cluster.server(server).commitIndex).isLessThan(2);
         }
 
-        // (d) S5 wins with the votes of S2, S3 and S4
+        // (d) S5 wins with the votes of S2, S3 and S4, and overwrites index 2 everywhere
         cluster.crash(0).restart(4).allMessagesArrive().elect(4).restart(0).run(A_WHILE);
         for (int server = 0; server < 5; server++) {
             assertThat(cluster.logTerms(server))
@@ -70,7 +70,7 @@ class FiguresOfThePaperTest {
         }
     }
 
-    /** Figure 8 (e): with an entry of term 4 on a majority, that of term 2 is committed, too, and S5 cannot win. */
+    /** Figure 8 (e): once a majority stores an entry of term 4, the entry of term 2 commits too, and S5 cannot win. */
     @Test
     void figure8AnEntryOfTheLeadersOwnTermCommitsThoseBeforeIt() {
         ScriptedCluster cluster = playFigure8UpToC((from, to, message) -> to == 1 || to == 2 ? message : null);
@@ -85,7 +85,10 @@ class FiguresOfThePaperTest {
         }
     }
 
-    /** What §5.4.2 is for: a leader that tells its followers to commit what a majority holds is found in (c), before (d). */
+    /**
+     * Imitates a leader that ignores §5.4.2, by rewriting the commit index in its messages to 2. The invariants report
+     * that in (c), before the entry is overwritten in (d).
+     */
     @Test
     void figure8ALeaderThatCommitsByCountingEntriesOfOlderTermsIsFoundOut() {
         ScriptedCluster.Script committingEarly = (from, to, message) -> {
@@ -99,18 +102,22 @@ class FiguresOfThePaperTest {
                         violation -> assertThat(violation.invariant()).isEqualTo("commit-rule"));
     }
 
-    /** (a) to (c); in (c) this becomes of the messages of S1, and those of others arrive. */
+    /**
+     * Runs steps (a) to (c) of Figure 8.
+     *
+     * @param ofS1 delivers, changes or drops each AppendEntries that S1 sends in (c); all other messages of (c) arrive
+     */
     private static ScriptedCluster playFigure8UpToC(ScriptedCluster.Script ofS1) {
         ScriptedCluster cluster = new ScriptedCluster(5, OPTIONS);
         cluster.elect(0).run(A_WHILE);
-        // (a) S1 is leader of term 2, and its entry at index 2 gets to S2 only
+        // (a) S1 leads term 2, and its entry at index 2 reaches only S2
         cluster.crash(0).restart(0).messages((from, to, message) -> to > 1 ? withoutEntries(message) : message);
         cluster.elect(0).runUntil("S2 has it", () -> cluster.server(1).log.durableIndex() == 2);
-        // (b) S5 is leader of term 3 with the votes of S3 and S4; its entry at index 2 gets to nobody
+        // (b) S5 wins term 3 with the votes of S3 and S4; its entry at index 2 reaches nobody
         cluster.crash(0).messages((from, to, message) -> withoutEntries(message));
         cluster.elect(4).runUntil("S5 has it", () -> cluster.server(4).log.durableIndex() == 2);
         assertThat(cluster.logTerms(4)).containsExactly(1L, 3L);
-        // (c) S1 is leader of term 4
+        // (c) S1 restarts and wins term 4
         cluster.crash(4)
                 .restart(0)
                 .messages((from, to, message) ->
@@ -124,7 +131,7 @@ class FiguresOfThePaperTest {
         return message instanceof AppendEntries entries && !entries.entries().isEmpty() ? null : message;
     }
 
-    /** S3 gets what it lacks of S1's log, but for S1's own entry. */
+    /** Delivers empty messages to everyone, and the entry of term 2 to S3. Drops the entry of term 4. */
     private static @Nullable Message nothingOfTerm4(int to, Message message) {
         AppendEntries entries = (AppendEntries) message;
         return entries.entries().isEmpty() || (to == 2 && entries.lastIndex() <= 2) ? message : null;

@@ -76,7 +76,7 @@ class OwnTermFirstTest {
         return cluster.server(server).log.durableIndex() == 2;
     }
 
-    /** Messages arrive that these servers send each other, and no others. */
+    /** Delivers the messages between these servers, and drops all others. */
     private static ScriptedCluster.Script among(Set<Integer> servers) {
         return (from, to, message) -> servers.contains(from) && servers.contains(to) ? message : null;
     }

@@ -21,7 +21,7 @@ class PreVoteTest {
 
     private final ServerUnderTest server = ServerUnderTest.fresh(OPTIONS);
 
-    // the one who asks
+    // requesting pre-votes
 
     @Test
     void aServerThatHearsOfNoLeaderAsksWhoWouldVoteForItAndStaysInItsTerm() {
@@ -143,7 +143,7 @@ class PreVoteTest {
         assertThat(server.lastTo(1)).isEqualTo(new RequestPreVote(1, 0, 0, 0));
     }
 
-    // those who are asked
+    // granting and refusing pre-votes
 
     @ParameterizedTest
     @CsvSource({"2,2,3,true", "2,3,2,true", "3,9,1,true", "2,1,3,false", "1,9,2,false"})

@@ -52,13 +52,13 @@ final class RaftCluster extends VirtualCluster<RaftCluster> {
         return counts;
     }
 
-    /** Asks for an action at the first client. */
+    /** Makes the first client request an administrative action at the given time. */
     RaftCluster withAction(Duration at, int requestId, RaftAction action) {
         simulation().schedule(at.toNanos(), host -> host.input(cluster.replicas(), new Administer(requestId, action)));
         return this;
     }
 
-    /** From this time on, loses all messages from one server to another that the shape says, given who leads then. */
+    /** From the given time on, drops all messages on the links that the shape selects, relative to the leader at that time. */
     RaftCluster withCut(Duration from, CutShape shape) {
         simulation().schedule(from.toNanos(), host -> {
             counts.electionsBeforeCut = counts.elections;
@@ -76,7 +76,7 @@ final class RaftCluster extends VirtualCluster<RaftCluster> {
         return this;
     }
 
-    /** Which links are cut; server 0 is the leader, and the others follow in the order of their ids. */
+    /** Selects the links to cut. It numbers the servers from the leader, which is 0, in the cyclic order of their ids. */
     interface CutShape {
 
         boolean isCut(int from, int to);

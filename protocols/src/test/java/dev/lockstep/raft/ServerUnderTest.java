@@ -17,13 +17,13 @@ import dev.lockstep.testing.RecordingStorage;
 import java.util.ArrayList;
 import java.util.List;
 
-/** One server of a cluster of five, driven by hand. Its disk ends a sync when the test says so. */
+/** One Raft server, by default in a cluster of five. The test delivers its messages and timeouts, and completes its syncs. */
 public final class ServerUnderTest {
 
     static final Cluster FIVE = new Cluster(5, 1);
     public static final int CLIENT = 5;
 
-    /** The defaults without what surrounds elections: what the tests after the sections of the paper run with. */
+    /** The default options without the extensions of elections, such as PreVote, for tests that follow the paper. */
     static final RaftOptions PAPER = RaftOptions.DEFAULTS.withElections(ElectionOptions.PLAIN);
 
     final RecordingContext context;
@@ -35,7 +35,7 @@ public final class ServerUnderTest {
         node.start(context);
     }
 
-    /** Server 0, never started before. */
+    /** Returns server 0 with empty storage. */
     static ServerUnderTest fresh() {
         return fresh(PAPER);
     }
@@ -48,7 +48,7 @@ public final class ServerUnderTest {
         return new ServerUnderTest(new RecordingContext(0), cluster, options);
     }
 
-    /** A server with another id than 0. */
+    /** Returns a server with the given id and empty storage. */
     static ServerUnderTest fresh(int id, Cluster cluster, RaftOptions options) {
         return new ServerUnderTest(new RecordingContext(id), cluster, options);
     }
@@ -72,14 +72,14 @@ public final class ServerUnderTest {
         return new ServerUnderTest(new RecordingContext(0, storage), FIVE, options);
     }
 
-    /** A follower in term 1 that has stored and applied so many entries: a session is opened, the others write in it. */
+    /** Returns a follower in term 1 that has stored and applied the given number of {@link #entriesInSession}. */
     static ServerUnderTest followerThatApplied(int entries, RaftOptions options) {
         ServerUnderTest server = fresh(options);
         server.appendsFrom(4, 1, 0, 0, entries, entriesInSession(entries));
         return server;
     }
 
-    /** A leader in term 2 that has applied so many entries of term 1 and taken the snapshots that were due. */
+    /** Returns a leader in term 2 that has applied the given number of entries of term 1, and taken any snapshots due. */
     static ServerUnderTest leaderThatApplied(int entries, RaftOptions options) {
         ServerUnderTest server = followerThatApplied(entries, options);
         server.syncAll();
@@ -89,7 +89,7 @@ public final class ServerUnderTest {
         return server;
     }
 
-    /** So many entries of term 1: the first opens a session, the others write in it. */
+    /** Returns {@code count} entries of term 1. The first opens a client session, and the others are writes in it. */
     static LogEntry[] entriesInSession(int count) {
         LogEntry[] entries = new LogEntry[count];
         for (int i = 0; i < count; i++) {
@@ -102,7 +102,7 @@ public final class ServerUnderTest {
         return server().log;
     }
 
-    /** A follower in this term whose log has entries of these terms, on disk. */
+    /** Returns a follower in {@code term} whose durable log has one entry for each of {@code entryTerms}. */
     static ServerUnderTest followerWithLog(long term, long... entryTerms) {
         return followerWithLog(PAPER, term, entryTerms);
     }
@@ -115,7 +115,7 @@ public final class ServerUnderTest {
         return server;
     }
 
-    /** A leader whose log, before its own no-op, has entries of these terms. Everything it has is on disk. */
+    /** Returns a leader of {@code term} whose durable log has one entry for each of {@code entryTerms}, then its no-op. */
     static ServerUnderTest leaderWithLog(long term, long... entryTerms) {
         return leaderWithLog(PAPER, term, entryTerms);
     }
@@ -179,7 +179,7 @@ public final class ServerUnderTest {
         receive(CLIENT, new ClientRequest(command));
     }
 
-    /** The disk finishes everything that was started, and what is started thereupon. */
+    /** Completes all pending syncs, including those that the server starts in response. */
     void syncAll() {
         while (context.storage().pendingSyncs() > 0) {
             receive(context.id(), context.storage().completeSync());

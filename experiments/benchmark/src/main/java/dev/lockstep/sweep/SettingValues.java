@@ -50,8 +50,8 @@ final class SettingValues {
     }
 
     /**
-     * A setting that the real system takes as bare milliseconds stays a number of milliseconds, unless it is compared
-     * with a duration that has a unit.
+     * Replaces the settings in one comparison of a constraint by their values. If the real system takes a setting as a
+     * plain number of milliseconds, it becomes that number next to {@code 500}, and a duration next to {@code 500ms}.
      */
     private static String inComparison(String comparison, ScenarioFields fields) {
         boolean hasUnits = WORD.matcher(comparison)

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class MannWhitneyTest {
 
-    /** Two samples of which so many pairs have the larger value in the second. */
+    /** Returns the p-value for samples of these sizes, in which the second has the larger value in {@code u} pairs. */
     private static double probability(int first, int other, int u) {
         double[] ofFirst = new double[first];
         double[] ofOther = new double[other];

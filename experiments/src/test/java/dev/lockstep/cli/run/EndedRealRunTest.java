@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a run on real threads leaves whose process is told to end. */
+/** Checks what a run on real threads leaves behind when its process is terminated. */
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
 @Tag("slow")
 @Tag("full")

@@ -134,7 +134,10 @@ final class StableOrder extends SimpleModule {
 
     private record ListToSet(CollectionType type) implements Converter<List<Object>, Set<Object>> {
 
-        /** Jackson starts from an empty set too, and the order of a hash table depends on its capacity. */
+        /**
+         * Fills a set of the default capacity, as Jackson's own deserializer does. A presized hash table could iterate in
+         * another order.
+         */
         @Override
         public Set<Object> convert(List<Object> elements) {
             Set<Object> set = hasStableHash(elements) ? new HashSet<>() : new LinkedHashSet<>();

@@ -83,7 +83,7 @@ final class ByzantineFaultGenerator {
         return draw.below("own behaviour", ownBehaviours(deployment) + 1) > 0;
     }
 
-    /** Returns the number of hand-written behaviours for replicas. */
+    /** Returns the number of protocol-specific behaviours for replicas. */
     static long ownBehaviours(Deployment<?> deployment) {
         return deployment.behaviours().stream()
                 .filter(behaviour -> !behaviour.isForClients() && !(behaviour instanceof StructuralMutation))

@@ -42,7 +42,7 @@ class GeneratesEverythingTest {
     private static final int SCENARIO_SAMPLES = 300;
     private static final int PLANS_PER_SCENARIO = 5;
 
-    /** These have no effect on nodes, or are examined after they have been resolved. */
+    /** Scenario fields that have no effect on nodes, or that are examined only after they have been resolved. */
     private static final Set<String> OTHER_FIELDS = Set.of(
             "name",
             "description",

@@ -236,7 +236,10 @@ public final class Scheduler {
         }
     }
 
-    /** Returns whether a thread is past a limit on busy loops, and continues only because it may have a deadline. */
+    /**
+     * Returns whether a thread has exceeded a limit on busy loops. It has not been reported as a livelock yet, because
+     * its loop may be waiting for a deadline.
+     */
     private boolean isOverdue(GuestThread thread) {
         return thread.spin.unexcusedNanos() > settings.spinLimitNanos()
                 || (thread.spin.nanos > 0 && contention.isOngoing(nowNanos));
