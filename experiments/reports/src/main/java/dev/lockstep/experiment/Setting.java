@@ -5,6 +5,14 @@ import dev.lockstep.node.Internal;
 /** An input of an experiment. Each {@link Verb} applies it or refuses it. Of several refusals, the first in this order is reported. */
 @Internal
 public enum Setting {
+    // On the command line, only sweep has the first six.
+    CONTROL("--control", "control"),
+    RANGE("--design", "varyBetween"),
+    DESIGN("--design", "design"),
+    CONSTRAINT("--constraint", "constraint"),
+    UNTIL("--until", "until"),
+    RESUME("--resume", "resume"),
+
     /** A scenario, from a file, the catalog or Java. */
     SCENARIO("SCENARIO", "of"),
     /** The default scenario of a protocol. */
@@ -22,16 +30,7 @@ public enum Setting {
     THRESHOLD("--threshold", "threshold"),
     PARALLEL("--parallel", "parallel"),
     OUT("--out", "saveTo"),
-    REPORT("--report", "report"),
-
-    // On the command line, only sweep has the following options.
-
-    CONTROL("--control", "control"),
-    RANGE("--design", "varyBetween"),
-    DESIGN("--design", "design"),
-    CONSTRAINT("--constraint", "constraint"),
-    UNTIL("--until", "until"),
-    RESUME("--resume", "resume");
+    REPORT("--report", "report");
 
     private final String option;
     private final String method;
