@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +53,8 @@ final class RegionTable {
 
     private static final String RULE = "must be the columns " + RegionMatrix.COLUMNS
             + " (the last is optional), or the header of a matrix with one column and one row per region";
+    private static final Pattern ONE_WAY = Pattern.compile("(?i)one[-_ ]?way");
+    private static final Pattern ROUND_TRIP = Pattern.compile("(?i)rtt|round[-_ ]?trip");
     private static final String TIME = "must be a time above 0";
     private static final BigDecimal MAX_NANOS = new BigDecimal("1e15");
 
@@ -92,7 +95,16 @@ final class RegionTable {
         }
         reader.noteLines(reader.zeros, "a time of 0 between two regions is read as not measured");
         reader.noteLines(reader.withoutP90, "a pair without a p90 has a constant delay");
+        if (!isOld && !reader.isOneWay && mentionsOnlyOneWay(text.text())) {
+            reader.notes.add("the measurements mention one-way delays, but are read as round-trip times:"
+                    + " for one-way delays, write one-way (ms) in the corner cell of a matrix");
+        }
         return new RegionMatrix(text.source(), reader.names, reader.trips, List.copyOf(reader.notes), reader.isOneWay);
+    }
+
+    /** A title or a comment is not obeyed, because it may say anything about one-way delays. */
+    private static boolean mentionsOnlyOneWay(String text) {
+        return ONE_WAY.matcher(text).find() && !ROUND_TRIP.matcher(text).find();
     }
 
     private static boolean isList(List<Column> columns) {

@@ -154,6 +154,13 @@ class RegionTableTest {
     }
 
     @Test
+    void aTitleThatSaysOneWayGetsANote() {
+        assertThat(parse("one-way (ms)/,a,b/a,,10ms/b,30ms,/").notes(List.of()))
+                .anyMatch(note -> note.contains("read as round-trip times"));
+        assertThat(parse("one-way (ms),a,b/a,,10/b,30,/").notes(List.of())).isEmpty();
+    }
+
+    @Test
     void theRoundTripOfOneWayDelaysIsTheSumOfBothDirections() {
         assertThat(parse("one-way (ms),a,b/a,,10/b,30,/").longestRoundTrip(new int[] {0, 1}))
                 .isEqualTo(Duration.ofMillis(40));
