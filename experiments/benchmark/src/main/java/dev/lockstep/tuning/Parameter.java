@@ -31,7 +31,7 @@ public record Parameter(String path, String start, String values) {
      * @throws InvalidInputException if the scenario has no such field, or none of the values is valid for it
      */
     public static Parameter parse(String text, Scenario scenario) {
-        return parse(text, ScenarioTree.of(scenario));
+        return parse(text, ScenarioTree.asWritten(scenario));
     }
 
     /** Like {@link #parse(String, Scenario)}, for an unbound scenario that may refer to a preset. */

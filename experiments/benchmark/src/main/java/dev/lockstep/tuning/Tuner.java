@@ -40,7 +40,7 @@ public final class Tuner {
      * @param sink receives the runs one at a time, from any thread
      */
     public Tuner(TuningPlan plan, int workers, ProgressListener progress, SweepSink sink) {
-        this(plan, ScenarioTree.of(plan.scenario()), workers, progress, setting -> sink);
+        this(plan, ScenarioTree.asWritten(plan.scenario()), workers, progress, setting -> sink);
     }
 
     /**

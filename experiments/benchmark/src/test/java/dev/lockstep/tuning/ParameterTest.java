@@ -30,6 +30,15 @@ class ParameterTest {
         assertThat(parse("workload.openLoop.rate=10..5000").start()).isEqualTo("1000");
     }
 
+    @Test
+    void aParameterNamesAFaultAsItWasWritten() {
+        Scenario repeated = Scenario.fromYaml(
+                "{protocol: raft, faults: [{crash: {node: 1, at: 1s, restartAfter: 1s, every: 10s}}]}");
+
+        assertThat(Parameter.parse("faults.0.crash.every=5s..20s", repeated).start())
+                .isEqualTo("10s");
+    }
+
     @Tag("ci")
     @ParameterizedTest
     @CsvSource(

@@ -136,7 +136,7 @@ final class ScenarioForm {
     static Fields fields(String name, FieldChoices choices) {
         Scenario scenario = entry(name).scenario();
         Map<String, String> fields = new LinkedHashMap<>();
-        addFields("", ScenarioTree.of(scenario).toJson(), fields);
+        addFields("", ScenarioTree.asWritten(scenario).toJson(), fields);
         fields.keySet().removeAll(List.of("name", "description", "protocol"));
         return new Fields(
                 fields,
@@ -187,7 +187,7 @@ final class ScenarioForm {
 
     /** Binds the scenario. After an error it drops the offending field and retries, so that all errors are found. */
     private static @Nullable Scenario bind(RunRequest request, List<FieldError> mistakes) {
-        ScenarioTree base = ScenarioTree.of(entry(request.scenario()).scenario());
+        ScenarioTree base = ScenarioTree.asWritten(entry(request.scenario()).scenario());
         Map<String, String> left = new LinkedHashMap<>(request.fields());
         while (true) {
             List<String> files = new ArrayList<>();

@@ -41,7 +41,7 @@ final class AnnotatedScenario {
         Scenario scenario = fromMethod(source.isEmpty() ? "scenario" : source, testClass);
         return fields.isEmpty()
                 ? scenario
-                : ScenarioTree.of(scenario).with(fields).bind();
+                : ScenarioTree.asWritten(scenario).with(fields).bind();
     }
 
     private static Scenario fromMethod(String name, Class<?> testClass) {

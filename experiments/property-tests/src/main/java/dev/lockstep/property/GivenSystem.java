@@ -23,7 +23,7 @@ record GivenSystem(ScenarioTree whole, ScenarioTree written) {
     /** A value does not show which fields were set, so its size and the fields that differ from their defaults count. */
     static GivenSystem of(Scenario scenario) {
         return new GivenSystem(
-                ScenarioTree.of(scenario),
+                ScenarioTree.asWritten(scenario),
                 ScenarioTree.parse(ScenarioText.of(scenario)).with(size(scenario)));
     }
 
