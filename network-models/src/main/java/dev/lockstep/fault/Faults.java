@@ -422,7 +422,7 @@ public final class Faults {
         public FaultPlan inTurn(Duration interval, Function<OnNode, Fault> fault) {
             Quantities.requireNotNegative("interval", interval);
             Quantities.requireNotEmpty("replicas", machines);
-            List<NodeTarget> steps = interval.isZero() ? machines : NodeSet.oneByOne(machines);
+            List<NodeTarget> steps = interval.isZero() ? machines : oneByOne();
             return new FaultPlan(IntStream.range(0, steps.size())
                     .mapToObj(i -> fault.apply(at(at.plus(interval.multipliedBy(i))).new OnNode(steps.get(i))))
                     .toList());
@@ -435,7 +435,7 @@ public final class Faults {
         public FaultPlan rollingRestart(Duration downtime, Duration gap) {
             Quantities.requireNotNegative("downtime", downtime);
             Quantities.requirePositive("gap", gap);
-            return new OnNodes(RestartTurn.numbered(NodeSet.oneByOne(machines)))
+            return new OnNodes(RestartTurn.numbered(oneByOne()))
                     .inTurn(downtime.plus(gap), node -> node.stop().lasting(downtime));
         }
 
@@ -464,7 +464,7 @@ public final class Faults {
 
         /** Partitions these nodes from the given nodes. A node in neither group can reach both. */
         public LinkFault.Partition partitionFrom(int... ids) {
-            return new LinkFault.Partition(at, null, List.of(nodes, targets(ids)));
+            return partitionFrom(Faults.this.nodes(ids));
         }
 
         /** Like {@link #partitionFrom(int...)}, by role or id. */
@@ -490,6 +490,12 @@ public final class Faults {
         /** Slows CPU work tenfold on these nodes. */
         public Fault.Overload overload(Duration lasts) {
             return new Fault.Overload(at, lasts, 0, machines, OVERLOAD_CPU_FACTOR, 1);
+        }
+
+        /** A set of zero nodes has no steps. It remains, so that the scenario can say that the fault has no effect. */
+        private List<NodeTarget> oneByOne() {
+            List<NodeTarget> steps = NodeSet.oneByOne(machines);
+            return steps.isEmpty() ? machines : steps;
         }
     }
 }

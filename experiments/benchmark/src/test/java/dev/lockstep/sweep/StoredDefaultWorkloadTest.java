@@ -2,15 +2,18 @@ package dev.lockstep.sweep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.workload.OpenLoop;
 import dev.lockstep.workload.Rate;
+import dev.lockstep.workload.Workloads;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class StoredDefaultWorkloadTest {
@@ -51,6 +54,25 @@ class StoredDefaultWorkloadTest {
     @MethodSource("bases")
     void theCellsOfAnEarlierReleaseKeepTheirOwnLoads(ScenarioTree base) {
         assertThat(rates(plan(base.asOfRelease(5)))).containsExactly(Rate.steady(1_000), Rate.steady(50));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"rumor, raft, 0.5", "raft, rumor, 0", "raft, pbft, 0.5"})
+    void aStoredSweepOmitsAMixOfJavaOnlyIfItVariesWithTheProtocol(
+            String from, String to, double readShare, @TempDir Path directory) {
+        ScenarioTree base = ScenarioTree.asWritten(
+                Scenario.builder(from).workload(Workloads.openLoop(50)).build());
+        SweepPlan plan = Sweep.of(base).axis("protocol", from, to).plan();
+        SweepFolder.create(directory, plan).close();
+        StoredSweep stored = StoredSweep.read(directory);
+
+        assertThat(((OpenLoop) plan.cells().get(1).scenario().workload())
+                        .operations()
+                        .readShare())
+                .isEqualTo(readShare);
+        assertThat(stored.wholePlan(directory).cells()).isEqualTo(plan.cells());
+        assertThat(stored.scenario().at("/workload/openLoop/operations").has("readShare"))
+                .isEqualTo(to.equals("pbft"));
     }
 
     @Test

@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The parts of a written workload that follow the cluster until they are set: the rate and arrivals of each open loop, and the kinds of
@@ -114,15 +115,20 @@ final class OmittedLoad {
         }
 
         private OperationMix operations(OperationMix own, String path) {
-            return adapts
-                    ? new OperationMix(
-                            own.keys(),
-                            (unset.contains(ofMix(path, "readShare")) ? mix : own).readShare(),
-                            (unset.contains(ofMix(path, "writes")) ? mix : own).writes(),
-                            own.valueSize(),
-                            own.preloaded())
-                    : own;
+            OperationMix adapted = new OperationMix(
+                    own.keys(),
+                    (unset.contains(ofMix(path, "readShare")) ? mix : own).readShare(),
+                    (unset.contains(ofMix(path, "writes")) ? mix : own).writes(),
+                    own.valueSize(),
+                    own.preloaded());
+            // an unset mix is known by its identity
+            return adapts && !adapted.equals(own) ? adapted : own;
         }
+    }
+
+    /** Returns the paths of the parts of a loop that select its kinds of operations. */
+    static Stream<String> kindsOf(String loop) {
+        return KINDS.stream().map(part -> ofMix(loop, part));
     }
 
     private static String ofMix(String loop, String part) {

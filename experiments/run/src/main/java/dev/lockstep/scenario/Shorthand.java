@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.UnsetFields;
 import dev.lockstep.preset.Presets;
-import dev.lockstep.scenario.syntax.FaultExpansion;
+import dev.lockstep.scenario.syntax.EmptySelections;
 import dev.lockstep.scenario.syntax.FieldAssignment;
 import dev.lockstep.scenario.syntax.JsonTrees;
 import java.nio.file.Path;
@@ -83,7 +83,7 @@ record Shorthand(
     List<String> emptyFaults() {
         return fields.stream()
                 .filter(field -> field.path.toString().equals(LISTS.get(0)))
-                .flatMap(field -> FaultExpansion.emptyEntries(field.written).stream())
+                .flatMap(field -> EmptySelections.entriesIn("faults", field.written).stream())
                 .toList();
     }
 

@@ -93,7 +93,7 @@ record UserSettings(@Nullable UnsetFields unset, SettingOrigin origin) {
         if (KindExpansion.changesSize(fields, assignment.path())) {
             fields.remove(DefaultSize.NODES);
         }
-        UnsetFields rest = unset.without(path);
+        UnsetFields rest = OmittedMix.after(assignment, unset);
         if (isWrittenOut()) {
             rest = rest.withOrigin(CostOrigin.of(unset).assign(fields, path));
             removeOtherKind(fields, assignment.path());
@@ -202,6 +202,9 @@ record UserSettings(@Nullable UnsetFields unset, SettingOrigin origin) {
      */
     void removeDefaults(ObjectNode fields, Set<String> stated, int revision) {
         removeDefaultLoad(fields, revision);
+        if (unset != null) {
+            OmittedLoad.remove(fields, OmittedMix.asInFile(unset, revision), revision);
+        }
         JsonNode defaults = defaults(protocolOf(fields));
         fields.properties().removeIf(field -> {
             String name = field.getKey();

@@ -104,16 +104,22 @@ public final class Workloads {
 
     /** Gives a mix to those loops of a workload that this class has created and that have not been given one. */
     @Internal
-    @SuppressWarnings("ReferenceEquality")
     public static Workload withDefaultMix(Workload workload, OperationMix mix) {
         return mapParts(workload, part -> {
-            if (part instanceof OpenLoop open && open.operations() == UNSET_MIX) {
+            if (part instanceof OpenLoop open && isUnset(open.operations())) {
                 return open.withOperations(mix);
             }
-            return part instanceof ClosedLoop closed && closed.operations() == UNSET_MIX
+            return part instanceof ClosedLoop closed && isUnset(closed.operations())
                     ? closed.withOperations(mix)
                     : part;
         });
+    }
+
+    /** Returns whether a mix is that of a loop which was created here, and has not been given another. */
+    @Internal
+    @SuppressWarnings("ReferenceEquality")
+    public static boolean isUnset(OperationMix mix) {
+        return mix == UNSET_MIX;
     }
 
     /** Returns a workload whose parts start at their time, without waiting for the cluster. */

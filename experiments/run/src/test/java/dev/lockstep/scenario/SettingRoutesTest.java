@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.DurationDistribution;
+import dev.lockstep.workload.OpenLoop;
+import dev.lockstep.workload.OperationMix;
+import dev.lockstep.workload.Workload;
+import dev.lockstep.workload.Workloads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -14,6 +18,8 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The oracle of settings: two of them give one scenario, whether a file, {@code --set}, the builder or {@code vary} applies them. */
 class SettingRoutesTest {
@@ -35,6 +41,7 @@ class SettingRoutesTest {
             "protocol=gossip",
             "protocol=broadcast",
             "protocol=swim",
+            "protocol=rumor",
             "network.loss=0.01",
             "network.congestionControl=NONE",
             "network.congestionControl=CUBIC",
@@ -82,7 +89,7 @@ class SettingRoutesTest {
         List<Pair> pairs = pairs();
         Collections.shuffle(pairs, new Random(1));
 
-        assertAgree(pairs.subList(0, 12), 6);
+        assertAgree(pairs.subList(0, 16), 6);
     }
 
     @Test
@@ -93,6 +100,60 @@ class SettingRoutesTest {
                         .filter(pair -> pair.second.matches("nodes=3|duration=.*|faults\\..*"))
                         .toList(),
                 22);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"rumor, raft", "raft, rumor"})
+    void aWorkloadThatJavaBuiltWithoutAMixFollowsTheProtocolLikeThatOfAFile(String from, String to) {
+        Map<String, Workload> workloads = new TreeMap<>(Map.of(
+                "{openLoop: {rate: 50}}", Workloads.openLoop(50),
+                "{closedLoop: {outstanding: 2}}", Workloads.closedLoop(2),
+                "{openLoop: {rate: 50, operations: {readShare: 0}}}",
+                        Workloads.openLoop(50)
+                                .withOperations(OperationMix.defaults().writesOnly()),
+                "{phases: [{openLoop: {rate: 50, stop: 2s}}, {openLoop: {rate: 9, start: 2s, operations: {readShare: 0.5}}}]}",
+                        Workloads.phases(
+                                Workloads.openLoop(50).until(Duration.ofSeconds(2)),
+                                Workloads.openLoop(9)
+                                        .startingAt(Duration.ofSeconds(2))
+                                        .withOperations(OperationMix.defaults()))));
+        workloads.forEach((yaml, workload) -> {
+            Scenario built = Scenario.builder(from).workload(workload).build();
+            Workload expected = Scenario.fromYaml("{protocol: " + to + ", workload: " + yaml + "}")
+                    .workload();
+
+            assertThat(built.toBuilder().set("protocol", to).build().workload()).isEqualTo(expected);
+            assertThat(ScenarioTree.asWritten(built)
+                            .with(List.of("protocol=" + to))
+                            .bind()
+                            .workload())
+                    .isEqualTo(expected);
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"workload.valueSize, 9B, 0.5", "workload.readShare, 0, 0", "runtimeRevision, 9, 0"})
+    void theReadShareFollowsTheProtocolUntilItIsSetOrPinned(String path, String value, double expected) {
+        Scenario built = Scenario.builder("rumor")
+                .workload(Workloads.openLoop(50))
+                .set(path, value)
+                .build();
+
+        OpenLoop load =
+                (OpenLoop) built.toBuilder().set("protocol", "raft").build().workload();
+
+        assertThat(load.operations().readShare()).isEqualTo(expected);
+    }
+
+    @Test
+    void theOptionsOfAFullyWrittenScenarioOverrideAPresetByEveryRoute() {
+        String yaml = Scenario.builder("raft").build().toYaml();
+
+        assertThat(Scenario.fromYaml(yaml).toBuilder()
+                        .set("preset", "etcd-3.5")
+                        .build()
+                        .options())
+                .isEqualTo(Scenario.fromYaml(yaml + "preset: etcd-3.5").options());
     }
 
     @Test

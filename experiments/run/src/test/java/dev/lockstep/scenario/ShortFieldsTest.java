@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.Collections2;
 import dev.lockstep.data.DurationDistribution;
+import dev.lockstep.fault.FaultPlan;
+import dev.lockstep.fault.Faults;
 import dev.lockstep.network.Networks;
 import dev.lockstep.network.Topology;
 import dev.lockstep.workload.Workloads;
@@ -117,6 +119,15 @@ class ShortFieldsTest {
             workload: {rate: 5, openLoop: {rate: 6}} | remove one of them
             raft: {batchDelay: 1ms} | did you mean options.replication.batchDelay?
             faults: [{crash: {node: 0%, at: 1s, restartAfer: 1s}}] | restartAfter
+            faults: [{crash: {node: {count: 0, of: nowhere}, at: 1s}}] | of=nowhere must be
+            faults: [{crash: {node: 0 of nowhere, at: 1s}}] | of=nowhere must be
+            faults: [{crash: {node: {count: 0, share: 0.5}, at: 1s}}] | must have either count or share
+            faults: [{partition: {groups: [0%, [99]], at: 1s}}] | 99 must be a node id
+            faults: [{trigger: {when: SYNK, inject: [{crash: {node: 0%}}]}}] | SYNK
+            overrides: [{nodes: [0], fsync: 1ms}] | did you mean overrides[0].disk.fsync?
+            overrides: [{nodes: [0], options: {batchDelay: 1ms}}] | did you mean overrides[0].options.replication.batchDelay?
+            workload: {phases: [{rate: 5}]} | workload.phases[0].openLoop.rate
+            workload: {phases: [{openLoop: {readShare: 1}}]} | did you mean workload.phases[0].openLoop.operations.readShare
             faults: [{crash: {node: 1%, at: 1s}}] | must select at least one node
             """)
     void aRefusalSaysWhatToWrite(String fields, String hint) {
@@ -131,11 +142,49 @@ class ShortFieldsTest {
             isolate: {nodes: {count: 0, of: 1..3}, at: 1s, lasts: 1s}
             rollingRestart: {nodes: {share: 0}, at: 1s, downtime: 1s, gap: 1s}
             partition: {groups: [{count: 0}, rest], at: 1s, lasts: 1s}
+            partition: {groups: [0%, 100%], at: 1s}
+            partition: {groups: [0%, leader], at: 1s}
+            partition: {groups: [[], [1, 2]], at: 1s}
+            partition: {groups: [0% of 0..2, 0%, rest], at: 1s}
+            oneWay: {from: {count: 0}, to: [1], at: 1s}
+            degrade: {to: 0%, loss: 0.5, at: 1s}
+            trigger: {when: SYNC, node: follower, inject: [{crash: {node: {count: 0}}}]}
             """)
     void aFaultOnZeroNodesIsOmittedWithANote(String fault) {
         for (Supplier<Scenario> route : routes("protocol: raft, faults: [{" + fault + "}]", List.of("nodes=7"))) {
             assertThat(route.get().faults().faults()).isEmpty();
             assertThat(route.get().notes()).anyMatch(note -> note.contains("selects no node"));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            crash: {node: [0, {count: 0}], at: 1s} | crash: {node: 0, at: 1s}
+            partition: {groups: [[0], 0%, rest], at: 1s} | partition: {groups: [[0], rest], at: 1s}
+            oneWay: {from: [0, 0%], to: [], at: 1s} | oneWay: {from: [0], at: 1s}
+            trigger: {when: SYNC, inject: [{crash: {node: 0%}}, {crash: {node: self}}]} | trigger: {when: SYNC, inject: [{crash: {node: self}}]}
+            """)
+    void zeroNodesBesideOthersLeaveTheFaultOnTheOthers(String withZero, String without) {
+        assertThat(Scenario.fromYaml("{protocol: raft, faults: [{" + withZero + "}]}"))
+                .isEqualTo(Scenario.fromYaml("{protocol: raft, faults: [{" + without + "}]}"));
+    }
+
+    @Test
+    void everyFaultOnAnEmptyArrayOfIdsIsOmittedWithANote() {
+        Duration second = Duration.ofSeconds(1);
+        Faults.OnNodes none = Faults.at(second).nodes(new int[0]);
+
+        for (FaultPlan plan : List.of(
+                none.inTurn(second, node -> node.crash()),
+                none.rollingRestart(second, second),
+                none.rollingRestart(second, second, second),
+                FaultPlan.of(none.dropTo(1)),
+                FaultPlan.of(none.isolate(Scenario.builder("raft").build().cluster())),
+                FaultPlan.of(Faults.at(second).nodes(0, 1).partitionFrom(new int[0])))) {
+            Scenario scenario = Scenario.builder("raft").fault(plan).build();
+
+            assertThat(scenario.faults().faults()).isEmpty();
+            assertThat(scenario.notes()).anyMatch(note -> note.contains("selects no node"));
         }
     }
 

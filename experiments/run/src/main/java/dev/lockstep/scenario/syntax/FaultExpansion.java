@@ -64,7 +64,11 @@ public final class FaultExpansion {
     /** Whether this instance expands the faults that a trigger injects. */
     private final boolean isInjected;
 
-    private FaultExpansion(Scenario scenario, boolean isInjected) {
+    /** Whether a fault on zero nodes is omitted, or stays on the one node with which it was validated. */
+    private final boolean omitsEmpty;
+
+    private FaultExpansion(Scenario scenario, boolean isInjected, boolean omitsEmpty) {
+        this.omitsEmpty = omitsEmpty;
         this.scenario = scenario;
         this.isInjected = isInjected;
         this.targets = new FaultTargets(scenario, isInjected);
@@ -83,7 +87,7 @@ public final class FaultExpansion {
         ObjectNode others = JsonTrees.emptyObject().setAll(fields);
         others.remove(FAULTS);
         Scenario scenario = LockstepMapper.json().bindOver(base, others);
-        FaultPlan faults = new FaultExpansion(scenario, false).entries(FAULTS, written);
+        FaultPlan faults = new FaultExpansion(scenario, false, true).entries(FAULTS, written);
         return scenario.toBuilder().faults(faults).unvalidated();
     }
 
@@ -149,73 +153,33 @@ public final class FaultExpansion {
             throw new InvalidInputException(
                     path + "." + name + " must be listed in faults: a trigger cannot inject it");
         }
-        ObjectNode complete = withInjectedFaults(path + "." + name, kind, fields.deepCopy());
-        boolean isEmpty = !isInjected && replaceEmptySelection(kind, complete);
+        ObjectNode complete = fields.deepCopy();
+        boolean injectsNothing = expandInjectedFaults(path + "." + name, kind, complete);
+        EmptySelections empty = new EmptySelections(kind, complete);
         FaultPlan plan;
         try {
+            empty.validate(targets);
             plan = expand(kind, complete);
         } catch (IllegalArgumentException e) {
             throw JsonTrees.errorUnder(path + "." + name, e);
         }
         validate(path, plan);
-        return isEmpty ? FaultPlan.NONE : plan;
+        return (injectsNothing || empty.leavesNoFault()) && omitsEmpty ? FaultPlan.NONE : plan;
     }
 
-    /** Returns the entries of a valid list that ask for zero nodes, such as {@code faults[0].crash}. They expand to nothing. */
-    public static List<String> emptyEntries(JsonNode list) {
-        Map<String, FaultSyntax> kinds = FaultSyntax.all();
-        List<String> paths = new ArrayList<>();
-        for (int i = 0; i < list.size(); i++) {
-            String name = list.get(i).fieldNames().next();
-            FaultSyntax kind = kinds.get(name);
-            if (kind != null
-                    && replaceEmptySelection(kind, list.get(i).get(name).deepCopy())) {
-                paths.add(FAULTS + "[" + i + "]." + name);
-            }
-        }
-        return paths;
-    }
-
-    /** Returns whether a plan that was built in Java has a target such as {@code 0 nodes}, which only binding can omit. */
-    public static boolean namesZeroNodes(FaultPlan plan) {
-        return plan.faults().stream()
-                .flatMap(fault -> fault.targets().stream())
-                .map(NodeTarget::role)
-                .anyMatch(name -> name != null && name.startsWith("0") && FaultTargets.isNone(TextNode.valueOf(name)));
-    }
-
-    /** Puts one node in the place of none, so that the other fields can be validated. Returns whether there were none. */
-    private static boolean replaceEmptySelection(FaultSyntax kind, ObjectNode fields) {
-        ObjectNode one = JsonTrees.emptyObject().put(FaultTargets.COUNT, 1);
-        if (fields.get(GROUPS) instanceof ArrayNode sides
-                && sides.size() == 2
-                && FaultTargets.isNone(sides.get(0)) != FaultTargets.isNone(sides.get(1))) {
-            sides.removeAll().add(one).add(NodeSet.REST);
-            return true;
-        }
-        return kind.selectors().stream()
-                .filter(field -> FaultTargets.isNone(fields.path(field)) && !FaultTargets.REGION_FIELDS.contains(field))
-                .filter(field ->
-                        !(fields.get(field).isArray() && fields.get(field).isEmpty() && takesAllByDefault(kind)))
-                .findFirst()
-                .map(field -> fields.set(field, one))
-                .isPresent();
-    }
-
-    /** Returns whether a kind keeps its nodes as one list, which does not mean none if it is empty. */
-    private static boolean takesAllByDefault(FaultSyntax kind) {
-        return kind.type() == Fault.Overload.class
-                || kind.type() == Trigger.class
-                || kind.type() == LinkFault.RoundPartitions.class;
-    }
-
-    /** Expands the faults of a trigger, where {@code at} is optional. */
-    private ObjectNode withInjectedFaults(String path, FaultSyntax kind, ObjectNode fields) {
+    /** Expands the faults of a trigger, where {@code at} is optional. Returns whether they are all on zero nodes. */
+    private boolean expandInjectedFaults(String path, FaultSyntax kind, ObjectNode fields) {
         if (isInjected && !fields.hasNonNull(FaultSyntax.AT)) {
             fields.put(FaultSyntax.AT, "0s");
         }
         if (kind.type() == Trigger.class && fields.get(FaultSyntax.INJECT) instanceof ArrayNode list) {
-            FaultPlan faults = new FaultExpansion(scenario, true).entries(path + "." + FaultSyntax.INJECT, list);
+            String listPath = path + "." + FaultSyntax.INJECT;
+            FaultPlan faults = new FaultExpansion(scenario, true, true).entries(listPath, list);
+            boolean injectsNothing = faults.size() == 0 && !list.isEmpty();
+            if (injectsNothing) {
+                // the trigger is validated before it is omitted, and needs a fault for that
+                faults = new FaultExpansion(scenario, true, false).entries(listPath, list);
+            }
             try {
                 // check the count first, because copying too many faults takes seconds
                 Trigger.requireFew(fields.path("times").asInt(1), faults.size());
@@ -223,8 +187,9 @@ public final class FaultExpansion {
                 throw JsonTrees.errorUnder(path, e);
             }
             fields.set(FaultSyntax.INJECT, toTree(faults));
+            return injectsNothing;
         }
-        return fields;
+        return false;
     }
 
     /**
@@ -345,7 +310,7 @@ public final class FaultExpansion {
         String field = given.isEmpty() ? (isByMachine ? "machines" : NODES) : given.get(0);
         JsonNode value = given.isEmpty() ? TextNode.valueOf(FaultTargets.ALL) : fields.get(field);
         fields.remove(kind.selectors());
-        if (takesAllByDefault(kind)) {
+        if (kind.takesAllByDefault()) {
             boolean isUnlisted = given.isEmpty() && !scoped.hasGroup();
             return FaultPlan.of(bind(
                     kind, isUnlisted ? fields : fields.set(NODES, toTree(scoped.read(field, value, false)))));

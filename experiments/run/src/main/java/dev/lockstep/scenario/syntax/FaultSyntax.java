@@ -4,6 +4,7 @@ import dev.lockstep.data.Default;
 import dev.lockstep.data.Quantities;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultType;
+import dev.lockstep.fault.LinkFault;
 import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.fault.Trigger;
 import dev.lockstep.host.DiskFate;
@@ -117,6 +118,11 @@ record FaultSyntax(String name, Class<?> type) {
     /** Returns the mutually exclusive fields that select the target nodes. Empty if the fault does not target nodes. */
     List<String> selectors() {
         return components().contains(NODE) || components().contains(NODES) ? SELECTORS : List.of();
+    }
+
+    /** Returns whether the fault keeps its nodes as one list, which does not mean none if it is empty. */
+    boolean takesAllByDefault() {
+        return type == Fault.Overload.class || type == Trigger.class || type == LinkFault.RoundPartitions.class;
     }
 
     /** Returns the fields that repeat the fault. A trigger has none: its own {@code times} counts firings. */

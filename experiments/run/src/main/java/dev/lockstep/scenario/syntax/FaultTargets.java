@@ -372,16 +372,6 @@ final class FaultTargets {
                         : "; or a set such as 0..2, 30%, {count: 2} or rest"));
     }
 
-    /** Returns whether a value asks for zero nodes. A share that only rounds to zero does not. */
-    static boolean isNone(JsonNode value) {
-        if (value.isObject()) {
-            return value.path(value.has(COUNT) ? COUNT : SHARE).asText().matches("0+(\\.0+)?%?");
-        }
-        return value.isArray()
-                ? items(value).stream().allMatch(FaultTargets::isNone)
-                : value.asText().matches("0+(\\.0+)?(%| nodes|%? of .+)");
-    }
-
     static List<JsonNode> items(JsonNode value) {
         List<JsonNode> items = new ArrayList<>();
         if (value.isArray()) {

@@ -11,6 +11,7 @@ import dev.lockstep.data.UnsetFields;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.RecordClass;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.workload.Workload;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -36,11 +37,26 @@ public final class FieldHints {
 
     /** Returns an error with the hint, or the same error if it is about something else. */
     public static InvalidInputException addTo(InvalidInputException error, JsonNode fields, Class<?> options) {
-        // the paths that are searched do not lead through lists
         return UnknownField.of(error)
-                .filter(field -> !field.path().contains("["))
-                .map(field -> new InvalidInputException(new FieldHints(options).explain(field, fields), error))
+                .flatMap(field ->
+                        new FieldHints(options).within(field.path()).map(hints -> hints.explain(field, fields)))
+                .map(message -> new InvalidInputException(message, error))
                 .orElse(error);
+    }
+
+    /** Confines the paths to the override or phase that a path leads into. The items of other lists have no nested fields to find. */
+    private Optional<FieldHints> within(String path) {
+        String item = path.substring(0, path.lastIndexOf(']') + 1);
+        if (item.matches("overrides\\[\\d+]")) {
+            paths.removeIf(other -> !other.matches("(options|costs|disk|memory)\\..*"));
+            paths.replaceAll(other -> item + "." + other);
+        } else if (item.matches("workload\\.phases\\[\\d+]")) {
+            paths.clear();
+            visit(item + ".", Workload.class);
+        } else if (!item.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(this);
     }
 
     private String explain(UnknownField field, JsonNode fields) {

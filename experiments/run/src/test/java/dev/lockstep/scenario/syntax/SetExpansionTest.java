@@ -108,7 +108,7 @@ class SetExpansionTest {
                 "[0-12, rest] | groups[0]=0-12 must be a range within 0..11",
                 "[150%, rest] | groups[0]=150% must be a share above 0% and at most 100%",
                 "[{share: 1.5}, rest] | groups[0].share=1.5 must be",
-                "[{count: 0}, [1], rest] | groups[0].count=0 must be",
+                "[{count: -1}, [1], rest] | groups[0].count=-1 must be",
                 "[{count: 1, share: 0.5}, rest] | must have either count or share",
                 "[{count: 11}, rest] | faults[0]: nodes=11 nodes must be a count or share of at most 10",
                 "[60%, 41%] | nodes=41% must not bring the sum of the shares above 100%, but makes it 101%",
