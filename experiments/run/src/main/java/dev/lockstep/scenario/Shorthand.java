@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -130,10 +131,12 @@ record Shorthand(
     }
 
     /**
-     * Puts back the expansion of each unchanged field in which an assignment names a part that only the expansion has, such as
+     * Puts back the expansion of each field in which an assignment names a part that only the expansion has, such as
      * {@code faults.1} for one fault on two nodes. Programs of earlier releases had to address it so.
+     *
+     * @param bound binds the current tree, for a field that has changed since it was expanded
      */
-    void expandWhereAddressed(ObjectNode current, List<FieldAssignment> assignments) {
+    void expandWhereAddressed(ObjectNode current, List<FieldAssignment> assignments, Supplier<Scenario> bound) {
         for (Field field : fields) {
             List<List<String>> paths = assignments.stream()
                     .map(FieldAssignment::path)
@@ -141,13 +144,24 @@ record Shorthand(
                     .filter(path -> !JsonTrees.at(current, path.subList(0, path.size() - 1))
                             .isContainerNode())
                     .toList();
-            if (!paths.isEmpty() && current.at(field.path).equals(field.written)) {
-                JsonNode expanded = tree(Objects.requireNonNull(expansion));
+            if (!paths.isEmpty()) {
+                JsonNode expanded = current.at(field.path).equals(field.written)
+                        ? tree(Objects.requireNonNull(expansion))
+                        : treeIfValid(bound);
                 if (paths.stream().anyMatch(path -> isOnlyIn(expanded, current, path))) {
                     current.withObject(field.path.head())
                             .set(field.path.last().getMatchingProperty(), expanded.at(field.path));
                 }
             }
+        }
+    }
+
+    /** A tree may be invalid until later assignments apply. */
+    private static JsonNode treeIfValid(Supplier<Scenario> bound) {
+        try {
+            return tree(bound.get());
+        } catch (IllegalArgumentException invalid) {
+            return JsonTrees.emptyObject();
         }
     }
 

@@ -159,6 +159,25 @@ class ShorthandTest {
     }
 
     @Test
+    void aPathOfTheExpansionWorksAfterAnotherChangeOfItsList() {
+        Scenario loaded =
+                Scenario.fromYaml("{protocol: raft, duration: 20s, faults: [{crash: {node: [0, 1], at: 5s}}]}");
+        List<String> changes = List.of("faults.0.crash.at=6s", "faults.1.crash.at=7s");
+        Scenario expected = ScenarioTree.of(loaded).with(changes).bind();
+
+        assertThat(loaded.toBuilder()
+                        .set("faults.0.crash.at", "6s")
+                        .set("faults.1.crash.at", "7s")
+                        .build())
+                .isEqualTo(expected);
+        assertThat(ScenarioTree.asWritten(loaded)
+                        .with(changes.subList(0, 1))
+                        .with(changes.subList(1, 2))
+                        .bind())
+                .isEqualTo(expected);
+    }
+
+    @Test
     void anAppendedFaultKeepsTheRepetitionAndAReplacedListDoesNot() {
         Scenario loaded = Scenario.fromYaml(
                 "{protocol: raft, duration: 20s, faults: [{crash: {node: 2, at: 3s, lasts: 500ms, every: 5s}}]}");
