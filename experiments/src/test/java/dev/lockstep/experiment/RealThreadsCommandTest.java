@@ -7,6 +7,7 @@ import dev.lockstep.cli.Lockstep;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.Metrics;
+import dev.lockstep.report.RealOutcome;
 import dev.lockstep.scenario.Comparison;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.Scenario;
@@ -54,7 +55,7 @@ class RealThreadsCommandTest {
                                 Experiment.of(ECHO).setup,
                                 List.of(cell),
                                 MetricRegistry.ofReal(ECHO),
-                                Thresholds.none())::printSummary)
+                                RealOutcome.of(cell, Thresholds.none()))::printSummary)
                         .replace("print()", "--verbose"));
     }
 

@@ -5,7 +5,9 @@ import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.report.Outcome;
 import dev.lockstep.report.RealOutcome;
-import dev.lockstep.report.SetUpText;
+import dev.lockstep.runner.JavaEntryPoint;
+import dev.lockstep.runner.RealTask;
+import dev.lockstep.runner.StudyRunner;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.Comparison;
 import dev.lockstep.scenario.RealResult;
@@ -33,11 +35,11 @@ public final class RealThreadsResult extends StudyResult<RealThreadsResult> {
     private final MetricRegistry registry;
     private final Outcome outcome;
 
-    RealThreadsResult(Setup setup, List<RealCell> cells, MetricRegistry registry, Thresholds thresholds) {
+    RealThreadsResult(Setup setup, List<RealCell> cells, MetricRegistry registry, Outcome outcome) {
         this.grid = setup.grid;
         this.cells = cells;
         this.registry = registry;
-        this.outcome = RealOutcome.of(cells, thresholds, setup.metrics(), registry);
+        this.outcome = outcome;
     }
 
     static RealThreadsResult run(Setup setup, RealThreads options) {
@@ -51,19 +53,15 @@ public final class RealThreadsResult extends StudyResult<RealThreadsResult> {
                 .prepare(setup.seedsOrFirst(1), 1)
                 .measuring(setup.selection())
                 .plan();
-        MetricRegistry registry = plan.cells().stream()
-                .map(cell -> MetricRegistry.ofReal(cell.scenario()))
-                .reduce(MetricRegistry.common(), MetricRegistry::and);
+        MetricRegistry registry = RealTask.registry(plan);
         setup.requireComputed(plan, registry);
-        RealGridRunner runner = new RealGridRunner(plan, setup, options);
-        Thresholds thresholds = Thresholds.parse(RealCellRunner.THRESHOLD, setup.thresholds, registry);
-        RealThreadsResult result = new RealThreadsResult(setup, runner.run(thresholds), registry, thresholds);
-        result.outcome.summary().setUp(SetUpText.of(plan) + ", on real threads");
-        if (result.outcome.status() != Outcome.Status.PASSED) {
-            // also for a caller that neither prints nor asserts
-            System.err.println("lockstep: " + String.join("\n", result.outcome.findings()));
+        RealTask task = new RealTask(plan, setup.metrics(), setup.thresholds, options.settings(), setup.directory);
+        Outcome outcome = StudyRunner.run(task, new JavaEntryPoint("real threads"));
+        if (outcome.status() != Outcome.Status.PASSED) {
+            // real runs have no capsule to which their verdict could refer
+            outcome.summary().reasons().forEach(System.err::println);
         }
-        return result;
+        return new RealThreadsResult(setup, task.cells(), registry, outcome);
     }
 
     /** Selects the cells in which a parameter has this value. */

@@ -34,7 +34,8 @@ public final class RealPage {
                 RealCell.of(scenario, new Comparison(result, new Prediction(result.asRunResult(), null)), List.of());
         RunLog log = new RunLog(List.of(row.cell()));
         log.addUnchecked(row.cell(), result.asRunResultWithout(RunNote.Kind.INVALID_TIMINGS));
-        new RealTable(List.of(row), log).addTo(outcome.summary(), List.of(), MetricRegistry.ofReal(scenario));
+        new RealTable(List.of(row.cell()), List.of(row), log)
+                .addTo(outcome.summary(), List.of(), MetricRegistry.ofReal(scenario));
         return page(outcome, scenario, result, command);
     }
 

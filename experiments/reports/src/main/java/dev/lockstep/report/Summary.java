@@ -293,7 +293,7 @@ public final class Summary {
     }
 
     /** Returns what explains the verdicts. */
-    List<String> reasons() {
+    public List<String> reasons() {
         return Stream.of(violations, undecided, findings, commands)
                 .flatMap(List::stream)
                 .toList();

@@ -31,6 +31,11 @@ public interface StudyTask {
 
     Plan plan();
 
+    /** Returns whether the runs are measured in wall-clock time. The outcome of such a study already includes its checks and notes. */
+    default boolean isRealTime() {
+        return false;
+    }
+
     /** Executes the runs, adds each to the log, and returns the study's own part of the outcome. */
     Outcome run(RunLog log, EntryPoint entry);
 

@@ -11,6 +11,8 @@ import dev.lockstep.metric.Metrics;
 import dev.lockstep.page.Chart;
 import dev.lockstep.realtime.Threads;
 import dev.lockstep.report.NoteText;
+import dev.lockstep.report.Outcome;
+import dev.lockstep.report.RealOutcome;
 import dev.lockstep.report.RealPage;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.Comparison;
@@ -23,10 +25,13 @@ import dev.lockstep.scenario.ResourceValues;
 import dev.lockstep.scenario.RunNote;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.scenario.WarmUp;
 import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.JitSettling;
 import dev.lockstep.sweep.RealCell;
+import dev.lockstep.sweep.Seeds;
+import dev.lockstep.sweep.SweepPlan;
 import dev.lockstep.threshold.Thresholds;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -265,10 +270,11 @@ class RealThreadsTest {
     @Test
     void aSecondCallerWaitsAndCanBeInterrupted() {
         FutureTask<RealThreadsResult> call = new FutureTask<>(() -> BASE.runOnThreads(COLD));
-        interruptAt("waits for other runs");
+        Thread caller = new Thread(call);
+        interruptAt("waits for other runs", caller);
 
         RealTimeLock.exclusively(() -> {}, () -> {
-            new Thread(call).start();
+            caller.start();
             return assertThatThrownBy(call::get).hasCauseInstanceOf(CancellationException.class);
         });
     }
@@ -277,7 +283,7 @@ class RealThreadsTest {
     void anInterruptedExperimentLeavesNoThread() {
         Set<Thread> before = Thread.getAllStackTraces().keySet();
         Experiment experiment = BASE.vary("duration", "1h").threshold("throughput>1000000 over 1s");
-        interruptAt("throughput>1000000");
+        interruptAt("throughput>1000000", Thread.currentThread());
 
         assertThatThrownBy(() -> experiment.runOnThreads(COLD)).isInstanceOf(CancellationException.class);
 
@@ -285,6 +291,64 @@ class RealThreadsTest {
         assertThat(Thread.getAllStackTraces().keySet())
                 .filteredOn(thread -> thread.getName().startsWith("lockstep"))
                 .isSubsetOf(before);
+    }
+
+    @Test
+    void everyRunIsSavedAndAnotherGridIsNotOverwritten() {
+        Experiment experiment = BASE.vary("nodes", 1, 2).seeds(3, 4).saveTo(directory);
+
+        RealThreadsResult result = experiment.runOnThreads(COLD);
+
+        for (int cell = 0; cell < 2; cell++) {
+            Path saved = directory.resolve("cell-" + cell);
+            assertThat(ScenarioTree.read(saved.resolve("scenario.yaml")).bind())
+                    .isEqualTo(result.cells().get(cell).scenario());
+            for (String file : List.of("run.json", "resources.csv", "pauses.yaml")) {
+                assertThat(saved.resolve("seed-3").resolve(file)).isNotEmptyFile();
+                assertThat(saved.resolve("seed-4").resolve(file)).isNotEmptyFile();
+            }
+        }
+        assertRejected(experiment, "must not contain the runs of another grid");
+    }
+
+    @Test
+    void aSingleRunIsSavedAsByTheCommand() {
+        BASE.saveTo(directory).runOnThreads(COLD);
+
+        assertThat(directory.resolve("run.json")).content().contains("resourceMetrics", "virtual");
+    }
+
+    @Test
+    void anInterruptedExperimentSavesOnlyItsFinishedRuns() {
+        Experiment experiment = BASE.vary("duration", "1200ms", "1h")
+                .threshold("throughput>1000000 over 1s")
+                .saveTo(directory);
+        interruptAt("duration=1h: ", Thread.currentThread());
+
+        assertThatThrownBy(() -> experiment.runOnThreads(COLD)).isInstanceOf(CancellationException.class);
+
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(directory.resolve("cell-0/seed-1/run.json")).isNotEmptyFile();
+        assertThat(directory.resolve("cell-1")).doesNotExist();
+    }
+
+    @Test
+    void anInterruptedGridNamesItsOnlyFinishedCellAndDoesNotPass() {
+        SweepPlan plan =
+                BASE.vary("nodes", 3, 5).setup.prepare(Seeds.range(1, 1)).plan();
+        RealCell cell = new RealCell(plan.cells().get(0), List.of(passedRun(runWithSuccess(), 1, 0)), List.of());
+
+        Outcome outcome = RealOutcome.ofGrid(
+                plan,
+                List.of(cell),
+                "interrupted: 1 of 2 runs",
+                Thresholds.none(),
+                List.of(),
+                MetricRegistry.ofReal(ECHO));
+
+        assertThat(outcome.status()).isEqualTo(Outcome.Status.INTERRUPTED);
+        assertThat(StudyResult.text(outcome::print))
+                .contains("all checks held in the runs so far", "interrupted: 1 of 2 runs", "nodes=3, seed 1:");
     }
 
     @Test
@@ -296,10 +360,10 @@ class RealThreadsTest {
         assertThat(result.stopped()).isEqualTo("STOPPED");
     }
 
-    private void interruptAt(String text) {
+    private void interruptAt(String text, Thread caller) {
         onLine = line -> {
             if (line.contains(text)) {
-                Thread.currentThread().interrupt();
+                caller.interrupt();
             }
         };
     }
@@ -324,6 +388,7 @@ class RealThreadsTest {
 
     private static RealThreadsResult resultOf(Comparison... runs) {
         RealCell cell = new RealCell(Cell.of(0, Map.of(), ECHO), List.of(runs), List.of());
-        return new RealThreadsResult(BASE.setup, List.of(cell), MetricRegistry.ofReal(ECHO), Thresholds.none());
+        return new RealThreadsResult(
+                BASE.setup, List.of(cell), MetricRegistry.ofReal(ECHO), RealOutcome.of(cell, Thresholds.none()));
     }
 }

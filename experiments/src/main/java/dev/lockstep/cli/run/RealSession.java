@@ -9,14 +9,13 @@ import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.measure.LatencySummary;
 import dev.lockstep.metric.HeapProbing;
 import dev.lockstep.metric.MetricRegistry;
-import dev.lockstep.metric.Metrics;
 import dev.lockstep.node.RunRejectedException;
 import dev.lockstep.realtime.HeapUse;
 import dev.lockstep.realtime.MachineLimitException;
 import dev.lockstep.recording.Recorder;
-import dev.lockstep.report.LatencyCorrelation;
 import dev.lockstep.report.Outcome;
 import dev.lockstep.report.RealOutcome;
+import dev.lockstep.runner.RealFiles;
 import dev.lockstep.scenario.Comparison;
 import dev.lockstep.scenario.ConsoleProgress;
 import dev.lockstep.scenario.DefaultDuration;
@@ -41,7 +40,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -171,7 +169,7 @@ final class RealSession {
         recorder.thresholds(bounds.latest());
         Outcome outcome = renderer.outcome(RealCell.of(simulated, comparison, notes), bounds);
         outcome.summary().setUp(setUp);
-        report(outcome, json(comparison, renderer));
+        report(outcome, RealFiles.json(renderer.json(comparison), comparison.real()));
         exports.write();
         int exitCode = ExitCode.of(outcome, session);
         return exitCode == ExitCode.HELD && session.isInterrupted() ? ExitCode.INTERRUPTED : exitCode;
@@ -285,7 +283,8 @@ final class RealSession {
                 attempt.capture.add(attempt.result.asRunResult());
                 bounds.add(attempt.result.asRunResult(), attempt.windows, "seed " + seed);
                 if (options.out != null) {
-                    RealFiles.writeMeasurements(options.out, Objects.requireNonNull(run), attempt.result);
+                    RealFiles.writeMeasurements(
+                            options.out, Objects.requireNonNull(run).pauses().orElse(null), attempt.result);
                 }
                 run = null;
                 return attempt.result;
@@ -328,14 +327,6 @@ final class RealSession {
             }
             return new Attempt(result, windows, capture);
         }
-    }
-
-    private static ExtendedObject json(Comparison comparison, Renderer renderer) {
-        Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("latencyCorrelation", LatencyCorrelation.of(comparison.real()));
-        fields.put("resourceMetrics", ResourceValues.of(comparison.real()));
-        fields.put("leaks", Metrics.leaks(comparison.real()));
-        return new ExtendedObject(renderer.json(comparison), fields);
     }
 
     private void report(Outcome outcome, ExtendedObject json) {

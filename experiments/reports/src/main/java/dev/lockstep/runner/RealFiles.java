@@ -1,0 +1,65 @@
+package dev.lockstep.runner;
+
+import dev.lockstep.data.ExtendedObject;
+import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.metric.Metrics;
+import dev.lockstep.report.LatencyCorrelation;
+import dev.lockstep.report.ResourceLines;
+import dev.lockstep.scenario.Pauses;
+import dev.lockstep.scenario.RealResult;
+import dev.lockstep.scenario.ResourceValues;
+import dev.lockstep.scenario.syntax.FormatHeader;
+import dev.lockstep.store.AtomicFiles;
+import dev.lockstep.store.LockstepVersion;
+import dev.lockstep.sweep.Cell;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Writes the files of runs in real time, for {@code --out} and {@code saveTo}. */
+public final class RealFiles {
+    private RealFiles() {}
+
+    /** Saves the measurements. Called before the simulation starts, so that they survive if it fails. */
+    public static void writeMeasurements(Path out, @Nullable Pauses pauses, RealResult result) {
+        AtomicFiles.write(out.resolve("resources.csv"), String.join("\n", ResourceLines.of(result.samples())) + "\n");
+        AtomicFiles.write(
+                out.resolve("pauses.yaml"),
+                pauses == null
+                        ? pausesText(Map.of()).stripTrailing() + "\npauses: null # none was recorded\n"
+                        : pausesText(Map.of("pauses", pauses)));
+    }
+
+    /** Returns the JSON of a run: the fields of {@code result}, and those that are derived from its measurements. */
+    public static ExtendedObject json(Record result, RealResult real) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("latencyCorrelation", LatencyCorrelation.of(real));
+        fields.put("resourceMetrics", ResourceValues.of(real));
+        fields.put("leaks", Metrics.leaks(real));
+        return new ExtendedObject(result, fields);
+    }
+
+    /** Returns the directory of a cell in that of its grid. */
+    static Path ofCell(Path out, Cell cell) {
+        return out.resolve("cell-" + cell.index());
+    }
+
+    /** Saves the scenario of a cell, after a comment with its parameters. */
+    static void writeScenario(Path out, Cell cell) {
+        AtomicFiles.write(
+                ofCell(out, cell).resolve("scenario.yaml"),
+                "# " + cell.text().replaceAll("\\R", " ") + "\n"
+                        + cell.scenario().toYaml());
+    }
+
+    public static void writeResult(Path out, Object json) {
+        AtomicFiles.write(
+                out.resolve("run.json"),
+                LockstepMapper.json().write(FormatHeader.REAL.prependTo(json, LockstepVersion.current())));
+    }
+
+    private static String pausesText(Map<String, ?> fields) {
+        return LockstepMapper.yaml().write(FormatHeader.PAUSES.prependTo(fields, LockstepVersion.current()));
+    }
+}
