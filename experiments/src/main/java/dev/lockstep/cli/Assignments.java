@@ -2,6 +2,7 @@ package dev.lockstep.cli;
 
 import dev.lockstep.sweep.Axis;
 import dev.lockstep.sweep.SweepParameter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -33,6 +34,17 @@ record Assignments(List<String> all, List<String> lists) {
                 asLists.lists.stream()
                         .filter(list -> asLists.lists.size() == 1 || !isValid(asLists.firstCellBut(list), application))
                         .toList());
+    }
+
+    /** Returns whether the first cell needs one more assignment, as a late fault needs a longer duration. */
+    static boolean areValidOnlyWith(String more, List<String> all, Consumer<List<String>> application) {
+        List<String> first = new ArrayList<>(all);
+        first.replaceAll(asLists(all)::inFirstCell);
+        if (isValid(all, application) || isValid(first, application)) {
+            return false;
+        }
+        first.add(more);
+        return isValid(first, application);
     }
 
     private static boolean isValid(List<String> assignments, Consumer<List<String>> application) {

@@ -45,6 +45,7 @@ final class ExperimentArguments {
         int index = command.positionalParameters().size();
         String arity = switch (verb) {
             case COMPARE, BENCH -> "0..*";
+            case REAL -> "1..*";
             case BASELINE -> "0..1";
             default -> "1";
         };
@@ -53,7 +54,7 @@ final class ExperimentArguments {
                 .paramLabel("SCENARIO")
                 .index(index + (isRepeated ? "..*" : ""))
                 .arity(arity)
-                .required(arity.equals("1"))
+                .required(arity.startsWith("1"))
                 .type(isRepeated ? String[].class : String.class)
                 .hidden(verb.refusal(Setting.SCENARIO).isPresent())
                 .description(descriptions.getOrDefault(

@@ -83,12 +83,13 @@ public final class ExperimentOptions {
         return texts(Setting.SCENARIO);
     }
 
-    /** Returns the values of {@code --set}, and {@code --duration} as one of them. {@code real} applies the {@link #duration} itself. */
+    /** Returns the values of {@code --set}, and {@code --duration} as one of them. {@code real} applies the {@link #duration} itself, unless the others need it. */
     public List<String> assignments() {
         List<String> all = new ArrayList<>(texts(Setting.SET));
-        if (verb != Verb.REAL) {
-            duration().ifPresent(length -> all.add("duration=" + length));
-        }
+        duration()
+                .map(length -> "duration=" + length)
+                .filter(length -> verb != Verb.REAL || Assignments.areValidOnlyWith(length, all, binder))
+                .ifPresent(all::add);
         return all;
     }
 

@@ -36,7 +36,7 @@ public final class SeedOption {
         public Long convert(String text) {
             if (text.contains("..") || text.contains(",")) {
                 throw new TypeConversionException(
-                        text + " must be one seed, such as 7; run, sweep and explore take several with --seeds");
+                        text + " must be one seed, such as 7; run, real, sweep and explore take several with --seeds");
             }
             return OptionValues.integer(text, Long.MIN_VALUE, Long.MAX_VALUE);
         }

@@ -112,7 +112,7 @@ class OptionNamesTest {
             quoteCharacter = '"',
             value = {
                 "doctor echo-test --seeds 1..5|'--seeds': 1..5 must be one seed",
-                "real echo-test --seed 1,2|'--seed': 1,2 must be one seed",
+                "predict echo-test --seed 1,2|'--seed': 1,2 must be one seed",
                 "run echo-test --seed 1..5|take several with --seeds",
                 "run echo-test --seeds 1..5 --trials 2|--seeds 1..5 must not be combined with --seed or --trials",
                 "run echo-test --seeds 5..1|must be in ascending order",

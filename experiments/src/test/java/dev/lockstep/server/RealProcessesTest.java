@@ -103,6 +103,7 @@ final class RealProcessesTest {
             --cryptography                                | --cryptography does not apply
             --transport=tcp                               | --transport does not apply
             --jvm-option=-Djdk.net.hosts.file=hosts       | must not be set for real processes
+            --seeds=1..2                                  | a server on real processes requires a single run
             --storage=.                                   | must be a new or empty directory
             """)
     @Tag("ci")

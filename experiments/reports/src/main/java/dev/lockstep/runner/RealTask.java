@@ -116,9 +116,10 @@ public final class RealTask implements StudyTask {
         if (cells.isEmpty()) {
             throw new CancellationException("the experiment on real threads was interrupted");
         }
-        String interruption = finishedRuns < plan.runs()
-                ? "interrupted: " + NumberFormats.countedOf(finishedRuns, plan.runs(), "run")
-                : hasPartialSimulation ? "interrupted: the simulations are incomplete" : null;
+        String interruption = finishedRuns == plan.runs() && !hasPartialSimulation
+                ? null
+                : "interrupted: " + NumberFormats.countedOf(finishedRuns, plan.runs(), "run")
+                        + (hasPartialSimulation ? ", and their simulations are incomplete" : "");
         return RealOutcome.ofGrid(plan, cells, interruption, thresholds, metrics, registry)
                 .json(() -> json(interruption == null));
     }

@@ -9,6 +9,7 @@ import dev.lockstep.store.AtomicFiles;
 import java.io.PrintStream;
 import java.net.InetAddress;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -60,6 +61,12 @@ final class MonitoringOptions {
         }
         return new Instruments(!isUnsampled, flameGraph == null ? null : new StackSamples())
                 .probingHeap(!skipsLeakCheck);
+    }
+
+    /** Returns the name of a given option that applies only to a single run. */
+    Optional<String> optionOfOneRun() {
+        return Optional.ofNullable(
+                flameGraph != null ? "--flame-graph" : metricsPort != null ? "--metrics-port" : null);
     }
 
     /** Starts the metrics server, or returns null if none was requested. */

@@ -3,9 +3,15 @@ package dev.lockstep.cli.run;
 import dev.lockstep.calibration.Calibration;
 import dev.lockstep.cli.CommandLines;
 import dev.lockstep.cli.CommandSession.SharedOption;
+import dev.lockstep.cli.ExportOption;
+import dev.lockstep.cli.MeasureOption;
+import dev.lockstep.cli.SeedOption;
+import dev.lockstep.cli.SetOption;
 import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
+import dev.lockstep.cli.ThresholdOption;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.report.Outcome;
 import dev.lockstep.report.PredictionError;
 import dev.lockstep.report.PredictionReport;
@@ -24,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** Implements {@code lockstep predict}. */
 @Command(
@@ -45,8 +52,32 @@ public final class PredictCommand extends Subcommand implements RealSession.Rend
                     + " costs apply.")
     private @Nullable String costs;
 
+    @Parameters(paramLabel = "SCENARIO", description = "A YAML file or a name from 'lockstep list experiments'.")
+    private String source = "";
+
+    @Option(names = "--duration", paramLabel = "TIME", description = RealTimes.DURATION_HELP)
+    private @Nullable String duration;
+
     @Mixin
     private final RealOptions options = new RealOptions();
+
+    @Mixin
+    private final ThresholdOption thresholds = new ThresholdOption();
+
+    @Mixin
+    private final MeasureOption measures = new MeasureOption();
+
+    @Mixin
+    private final ExportOption export = new ExportOption();
+
+    @Mixin
+    private final SeedOption seed = new SeedOption();
+
+    @Mixin
+    private final SetOption changes = new SetOption();
+
+    @Option(names = "--out", paramLabel = "DIR", description = RealSession.OUT_HELP)
+    private @Nullable Path out;
 
     /** The JSON output: that of {@code real}, plus the prediction errors. */
     record Output(List<PredictionError> errors, RealResult real, Prediction virtual) {}
@@ -57,10 +88,14 @@ public final class PredictCommand extends Subcommand implements RealSession.Rend
 
     @Override
     protected int execute() {
-        Scenario scenario = options.scenario(session);
+        Scenario scenario = measures.applyTo(
+                RealTimes.lasting(duration, changes.changed(source, seed), session.err()::println),
+                MetricRegistry::ofReal);
         Scenario unchecked =
                 scenario.toBuilder().checks(scenario.checks().withoutAny()).build();
-        return RealSession.run(session, options, unchecked, calibrated(scenario, unchecked), null, this);
+        RealSession.Input input =
+                new RealSession.Input(seed.value(), changes.assignments(), thresholds.texts(), export, out);
+        return RealSession.run(session, input, options, unchecked, calibrated(scenario, unchecked), null, this);
     }
 
     private Scenario calibrated(Scenario scenario, Scenario onThreads) {

@@ -1,24 +1,11 @@
 package dev.lockstep.cli.run;
 
-import dev.lockstep.cli.CommandSession;
-import dev.lockstep.cli.ExportOption;
-import dev.lockstep.cli.MeasureOption;
-import dev.lockstep.cli.SeedOption;
-import dev.lockstep.cli.SetOption;
-import dev.lockstep.cli.ThresholdOption;
-import dev.lockstep.metric.MetricRegistry;
-import dev.lockstep.scenario.Scenario;
-import java.nio.file.Path;
-import org.jspecify.annotations.Nullable;
+import dev.lockstep.runner.RealSettings;
+import java.io.PrintStream;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
-/** The options that {@code real} and {@code predict} have in common, for a {@link RealSession}. */
+/** The options of {@code real} and {@code predict} that say how a run executes. */
 final class RealOptions {
-
-    @Parameters(paramLabel = "SCENARIO", description = "A YAML file or a name from 'lockstep list experiments'.")
-    private String scenario = "";
 
     @Mixin
     final RealTimes times = new RealTimes();
@@ -29,31 +16,16 @@ final class RealOptions {
     @Mixin
     final MonitoringOptions watch = new MonitoringOptions();
 
-    @Mixin
-    final ThresholdOption thresholds = new ThresholdOption();
-
-    @Mixin
-    private final MeasureOption measures = new MeasureOption();
-
-    @Mixin
-    final ExportOption export = new ExportOption();
-
-    @Mixin
-    final SeedOption seed = new SeedOption();
-
-    @Mixin
-    final SetOption changes = new SetOption();
-
-    @Option(
-            names = "--out",
-            paramLabel = "DIR",
-            description = "Save the result (run.json), resource usage per second (resources.csv) and GC pauses"
-                    + " (pauses.yaml) in DIR.")
-    @Nullable
-    Path out;
-
-    /** Returns the scenario with all overrides applied. */
-    Scenario scenario(CommandSession session) {
-        return measures.applyTo(times.shortened(changes.changed(scenario, seed), session), MetricRegistry::ofReal);
+    /** Returns these options for each run of a grid. */
+    RealSettings settings(PrintStream warnings) {
+        // so that an invalid option is not reported as the problem of a cell
+        var unused = machinery.withoutFiles(warnings);
+        return new RealSettings(
+                (scenario, seed, directory) -> machinery.create(scenario, seed, directory, warnings),
+                watch.instruments(),
+                times.warmUp(),
+                machinery.hasSockets(),
+                machinery.storage(),
+                (option, method) -> option);
     }
 }

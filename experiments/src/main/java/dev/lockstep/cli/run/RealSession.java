@@ -3,6 +3,7 @@ package dev.lockstep.cli.run;
 import com.google.common.base.Throwables;
 import dev.lockstep.cli.CommandSession;
 import dev.lockstep.cli.ExitCode;
+import dev.lockstep.cli.ExportOption;
 import dev.lockstep.cli.Exports;
 import dev.lockstep.data.ExtendedObject;
 import dev.lockstep.data.InvalidInputException;
@@ -50,10 +51,14 @@ import org.jspecify.annotations.Nullable;
 /** Runs a scenario on real threads and in virtual time, and produces all output and files. */
 final class RealSession {
 
+    static final String OUT_HELP =
+            "Save the result (run.json), resource usage per second (resources.csv) and GC pauses (pauses.yaml) in DIR.";
+
     /** How long the simulation may still run after Ctrl-C, so that the measurements can be compared with it. */
     private static final Duration INTERRUPTED_SIMULATION = Duration.ofMillis(500);
 
     private final CommandSession session;
+    private final Input input;
     private final RealOptions options;
     private final Exports exports;
     private final Scenario onThreads;
@@ -73,6 +78,14 @@ final class RealSession {
 
     private record Attempt(RealResult result, WindowWatch windows, Exports.Capture capture) {}
 
+    /** What the command line says about a run, in addition to its scenario and the {@link RealOptions}. */
+    record Input(
+            long seed,
+            List<String> assignments,
+            List<String> thresholds,
+            ExportOption export,
+            @Nullable Path out) {}
+
     /** Renders the result for a particular command. */
     interface Renderer {
 
@@ -89,6 +102,7 @@ final class RealSession {
      */
     static int run(
             CommandSession session,
+            Input input,
             RealOptions options,
             Scenario onThreads,
             Scenario simulated,
@@ -96,14 +110,16 @@ final class RealSession {
             Renderer renderer) {
         // bind the port first, so that no directory is created if it is in use
         try (MetricsServer metrics = options.watch.serve();
-                Exports exports = options.export.parse(session, options.out, List.of())) {
+                Exports exports = input.export.parse(session, input.out, List.of())) {
             exports.beginReal(onThreads);
-            return new RealSession(session, options, onThreads, simulated, processes, exports).run(metrics, renderer);
+            return new RealSession(session, input, options, onThreads, simulated, processes, exports)
+                    .run(metrics, renderer);
         }
     }
 
     private RealSession(
             CommandSession session,
+            Input input,
             RealOptions options,
             Scenario onThreads,
             Scenario simulated,
@@ -111,15 +127,16 @@ final class RealSession {
             Exports exports) {
         this.exports = exports;
         this.session = session;
+        this.input = input;
         this.options = options;
         this.onThreads = onThreads;
         this.simulated = simulated;
-        seed = options.seed.value();
+        seed = input.seed;
         hasProcesses = processes != null;
 
         Duration unmeasured = options.times.unmeasured(onThreads);
         Instruments requested = options.watch.instruments();
-        bounds = Thresholds.parse(options.thresholds.texts(), MetricRegistry.ofReal(onThreads));
+        bounds = Thresholds.parse(input.thresholds, MetricRegistry.ofReal(onThreads));
         Optional<String> whyUnprobed = HeapProbing.whyOmitted(onThreads, hasProcesses, bounds.metrics())
                 .filter(reason -> requested.isSampled() && requested.probesHeap());
         instruments = whyUnprobed.isPresent() ? requested.probingHeap(false) : requested;
@@ -129,7 +146,7 @@ final class RealSession {
                 + ResourceValues.HEAP_TREND + " <= 0\" requests it"));
         settling = new JitSettling(session::status);
         bounds.requireCovered(procedure.coverage(options.machinery.hasSockets(), options.machinery.hasFiles()));
-        session.claimOutput(options.out);
+        session.claimOutput(input.out);
         try {
             run = prepare();
         } catch (IllegalArgumentException e) {
@@ -160,7 +177,7 @@ final class RealSession {
         if (comparison == null) {
             return ExitCode.INTERRUPTED;
         }
-        Map<String, String> parameters = RunArtifacts.parameters(options.changes.assignments());
+        Map<String, String> parameters = RunArtifacts.parameters(input.assignments);
         recorder.add(
                 RealProcedure.toSimulate(simulated, comparison.real()),
                 parameters,
@@ -282,9 +299,9 @@ final class RealSession {
             if (!hasWarmedUp || !isRepeatable || session.isInterrupted() || !settling.discards(attempt.result)) {
                 attempt.capture.add(attempt.result.asRunResult());
                 bounds.add(attempt.result.asRunResult(), attempt.windows, "seed " + seed);
-                if (options.out != null) {
+                if (input.out != null) {
                     RealFiles.writeMeasurements(
-                            options.out, Objects.requireNonNull(run).pauses().orElse(null), attempt.result);
+                            input.out, Objects.requireNonNull(run).pauses().orElse(null), attempt.result);
                 }
                 run = null;
                 return attempt.result;
@@ -330,8 +347,8 @@ final class RealSession {
     }
 
     private void report(Outcome outcome, ExtendedObject json) {
-        if (options.out != null) {
-            RealFiles.writeResult(options.out, json);
+        if (input.out != null) {
+            RealFiles.writeResult(input.out, json);
         }
         session.print(outcome.json(() -> json));
         options.watch.write(onThreads.name(), instruments, session.messages());

@@ -1,24 +1,23 @@
 package dev.lockstep.cli.run;
 
-import dev.lockstep.cli.CommandSession;
 import dev.lockstep.cli.OptionValues;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.scenario.MetricSelection;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Shortened;
 import dev.lockstep.scenario.WarmUp;
 import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options that set the duration and the warm-up of a real-thread run. */
+/** The warm-up and the duration of a real-thread run. */
 final class RealTimes {
 
-    @Option(
-            names = "--duration",
-            paramLabel = "TIME",
-            description = "Override the scenario's duration, such as 20s. Faults scheduled after the end are omitted.")
-    private @Nullable String duration;
+    static final String DURATION_HELP =
+            "Override the scenario's duration, such as 20s. Faults scheduled after the end are omitted.";
 
     @Option(
             names = "--warm-up",
@@ -33,30 +32,40 @@ final class RealTimes {
         return warmUp == null;
     }
 
-    Scenario shortened(Scenario given, CommandSession session) {
+    /** Returns the value of {@code --warm-up}, or null. */
+    @Nullable
+    Duration warmUp() {
+        return warmUp == null ? null : OptionValues.duration("--warm-up", warmUp);
+    }
+
+    /**
+     * Applies {@code --duration}, if it is given. A longer run continues the repeated faults, and a shorter one omits those after its end.
+     *
+     * @param notes receives a line for each omitted fault
+     */
+    static Scenario lasting(@Nullable String duration, Scenario given, Consumer<String> notes) {
         if (duration == null) {
             return given;
         }
         Duration length = OptionValues.duration("--duration", duration);
-        Shortened shortened;
+        Shortened changed;
         try {
-            shortened = Shortened.to(length, given);
+            changed = length.compareTo(given.duration()) > 0
+                    ? new Shortened(given.toBuilder().duration(length).build(), List.of())
+                    : Shortened.to(length, given);
         } catch (IllegalArgumentException e) {
             throw new InvalidInputException("--duration " + duration + ": " + e.getMessage(), e);
         }
-        shortened
-                .leftOut()
-                .forEach(fault -> session.err()
-                        .println("omitted a fault scheduled after the end of the run: " + fault.text(given.cluster())));
-        return shortened.scenario();
+        changed.leftOut()
+                .forEach(fault -> notes.accept(
+                        "omitted a fault scheduled after the end of the run: " + fault.text(given.cluster())));
+        return MetricSelection.of(given).applyTo(changed.scenario());
     }
 
     /** Returns the initial period that is excluded from measurement. */
     Duration unmeasured(Scenario changed) {
-        if (warmUp != null) {
-            return requireShorter(OptionValues.duration("--warm-up", warmUp), changed);
-        }
-        return WarmUp.unmeasured(changed);
+        Duration given = warmUp();
+        return given == null ? WarmUp.unmeasured(changed) : requireShorter(given, changed);
     }
 
     private Duration requireShorter(Duration unmeasured, Scenario scenario) {

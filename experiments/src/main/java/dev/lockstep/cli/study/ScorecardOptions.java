@@ -115,9 +115,7 @@ final class ScorecardOptions {
     }
 
     private static String onRealThreads(String option, ExperimentOptions inputs) {
-        return option.equals("--real") && inputs.scenarios().size() == 1
-                ? "; " + inputs.rewritten().as(Verb.REAL).advice()
-                : "";
+        return option.equals("--real") ? "; " + inputs.rewritten().as(Verb.REAL).advice() : "";
     }
 
     private static boolean isScenario(String argument) {
@@ -212,6 +210,9 @@ final class ScorecardOptions {
         RewrittenCommand command = inputs.rewritten().ofProtocols(protocols);
         if (scenario != null) {
             command.of(scenario).removing("--scenario");
+        }
+        if (isReal) {
+            return command.as(Verb.REAL).advice();
         }
         OWN.forEach(command::without);
         return command.as(inputs.isGiven(Setting.ARM) ? Verb.COMPARE : Verb.SWEEP)
