@@ -45,7 +45,6 @@ final class ExperimentArguments {
         int index = command.positionalParameters().size();
         String arity = switch (verb) {
             case COMPARE, BENCH -> "0..*";
-            case REAL -> "1..*";
             case BASELINE -> "0..1";
             default -> "1";
         };
@@ -54,7 +53,7 @@ final class ExperimentArguments {
                 .paramLabel("SCENARIO")
                 .index(index + (isRepeated ? "..*" : ""))
                 .arity(arity)
-                .required(arity.startsWith("1"))
+                .required(arity.equals("1"))
                 .type(isRepeated ? String[].class : String.class)
                 .hidden(verb.refusal(Setting.SCENARIO).isPresent())
                 .description(descriptions.getOrDefault(
@@ -62,6 +61,15 @@ final class ExperimentArguments {
                 .build();
         command.addPositional(operand);
         arguments.put(Setting.SCENARIO, operand);
+        if (verb == Verb.REAL) {
+            command.addPositional(PositionalParamSpec.builder()
+                    .paramLabel("OTHER")
+                    .index("1..*")
+                    .arity("0..*")
+                    .type(String[].class)
+                    .description("Further scenarios, each of which is an arm.")
+                    .build());
+        }
     }
 
     private void addCellOptions() {

@@ -78,9 +78,12 @@ public final class ExperimentOptions {
 
     // The arguments as typed
 
-    /** Returns the operands: none or one, and any number for {@code compare}. */
+    /** Returns the operands: none or one, and any number for {@code compare} and {@code real}. */
     public List<String> scenarios() {
-        return texts(Setting.SCENARIO);
+        return session.command().positionalParameters().stream()
+                .dropWhile(operand -> !operand.equals(argument(Setting.SCENARIO)))
+                .flatMap(operand -> operand.stringValues().stream())
+                .toList();
     }
 
     /** Returns the values of {@code --set}, and {@code --duration} as one of them. {@code real} applies the {@link #duration} itself, unless the others need it. */
