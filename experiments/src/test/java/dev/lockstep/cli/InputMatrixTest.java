@@ -84,7 +84,7 @@ class InputMatrixTest {
                         s -> assertThat(s.ran("protocol")).containsExactly("pbft")));
         samples.put(
                 Setting.REAL_THREADS,
-                new Sample("--real", s -> assertThat(s.ran("clock")).contains("real")));
+                new Sample("--real", s -> assertThat(s.ran("clock")).contains("wall")));
         samples.put(
                 Setting.ARM,
                 new Sample("--arm nodes=7", s -> assertThat(s.ran("nodes")).contains("7")));

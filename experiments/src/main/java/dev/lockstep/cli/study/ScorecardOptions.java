@@ -25,6 +25,7 @@ import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -140,7 +141,11 @@ final class ScorecardOptions {
      * form {@code raft.options.PATH=V}.
      */
     ScorecardBuilder plan(ExperimentOptions inputs) {
-        List<String> protocols = inputs.scenarios();
+        return plan(inputs.scenarios(), inputs.assignments(), () -> alternative(inputs));
+    }
+
+    /** Like {@link #plan(ExperimentOptions)}, with the advice for an assignment that a scorecard cannot apply. */
+    ScorecardBuilder plan(List<String> protocols, List<String> assignments, Supplier<String> alternative) {
         ScorecardBuilder plan = new ScorecardBuilder(List.of()).real(isReal);
         for (String column : protocols) {
             if (isScenario(column)) {
@@ -151,12 +156,12 @@ final class ScorecardOptions {
         }
         List<String> ofEnvironment = new ArrayList<>();
         List<Matcher> ofProtocols = new ArrayList<>();
-        for (String assignment : inputs.assignments()) {
+        for (String assignment : assignments) {
             Matcher matcher = OPTION_OF_PROTOCOL.matcher(assignment);
             if (matcher.matches()) {
                 ofProtocols.add(matcher);
             } else {
-                ofEnvironment.add(requireShared(assignment, inputs));
+                ofEnvironment.add(requireShared(assignment, protocols, alternative));
             }
         }
         plan.environment(
@@ -179,20 +184,19 @@ final class ScorecardOptions {
         return sizes.isEmpty() ? plan : plan.sizes(sizes);
     }
 
-    private String requireShared(String assignment, ExperimentOptions inputs) {
+    private String requireShared(String assignment, List<String> protocols, Supplier<String> alternative) {
         String field = assignment.split("[.=\\[]", 2)[0].strip();
         String problem = switch (field) {
-            case "options" ->
-                "must name its protocol, as in " + inputs.scenarios().get(0) + "." + assignment;
+            case "options" -> "must name its protocol, as in " + protocols.get(0) + "." + assignment;
             case "protocol" -> "has no effect: the scorecard sets it for each run";
             case "duration" ->
-                "has no effect: the scorecard sets it for each run; for runs of this length, " + alternative(inputs);
+                "has no effect: the scorecard sets it for each run; for runs of this length, " + alternative.get();
             case "nodes" -> tolerated == null ? null : "must not be combined with --tolerate";
             default -> null;
         };
         if (problem == null && Axis.parse(assignment).values().size() > 1) {
             problem = "must have one value in a scorecard"
-                    + (field.equals("nodes") ? "; use --sizes for scaling, or " : "; ") + alternative(inputs);
+                    + (field.equals("nodes") ? "; use --sizes for scaling, or " : "; ") + alternative.get();
         }
         if (problem != null) {
             throw new InvalidInputException("--set " + assignment + " " + problem);

@@ -93,7 +93,7 @@ class ScorecardCommandTest {
         }
 
         List<Contender> contenders = new ScorecardOptions()
-                .plan(columns, List.of("new.options.quorum=4"))
+                .plan(columns, List.of("new.options.quorum=4"), () -> "")
                 .build()
                 .contenders();
 
