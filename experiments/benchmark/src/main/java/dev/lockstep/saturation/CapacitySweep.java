@@ -8,7 +8,6 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.engine.ClusterMemory;
 import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.SweepSink;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
@@ -23,6 +22,7 @@ public final class CapacitySweep {
     private final List<Cell> cells;
     private final List<SaturationPlan> plans;
     private final Map<Integer, List<Bracket>> brackets = new ConcurrentSkipListMap<>();
+    private final Map<Integer, CellCapacity> finished = new ConcurrentSkipListMap<>();
     private volatile boolean isOver;
     private boolean hasCurves = true;
 
@@ -60,13 +60,16 @@ public final class CapacitySweep {
         OrderedExecutor<CellCapacity> pool = new OrderedExecutor<>("capacity-worker", cellsAtOnce);
         try {
             for (Cell cell : cells) {
-                pool.submit(() -> search(cell, workers / cellsAtOnce, listener, sinks.apply(cell)));
+                pool.submit(() -> {
+                    CellCapacity found = search(cell, workers / cellsAtOnce, listener, sinks.apply(cell));
+                    finished.put(cell.index(), found);
+                    return found;
+                });
             }
-            List<CellCapacity> found = new ArrayList<>();
             while (pool.pending() > 0) {
-                found.add(pool.take());
+                pool.take();
             }
-            return found;
+            return finished();
         } finally {
             isOver = true;
             pool.interruptAndWait();
@@ -83,6 +86,11 @@ public final class CapacitySweep {
         } finally {
             brackets.put(cell.index(), search.brackets());
         }
+    }
+
+    /** Returns the cells whose search has ended, in grid order. */
+    public List<CellCapacity> finished() {
+        return List.copyOf(finished.values());
     }
 
     /** Returns what the search of a cell had found when {@link #run} was cancelled. */

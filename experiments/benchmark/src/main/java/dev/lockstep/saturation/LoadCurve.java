@@ -1,6 +1,5 @@
 package dev.lockstep.saturation;
 
-import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.Measured;
@@ -30,16 +29,9 @@ final class LoadCurve {
 
     /** Summarizes the complete runs of all seeds at one load. */
     static LoadPoint point(SaturationPlan plan, List<Probe> probes) {
-        Map<String, MetricSample> samples = new LinkedHashMap<>();
-        for (Probe probe : probes) {
-            Measured.allOf(probe.run())
-                    .forEach((name, value) -> samples.computeIfAbsent(name, unseen -> new MetricSample())
-                            .add(value));
-        }
-        MetricRegistry metrics = MetricRegistry.of(plan.scenario()).withReported(samples.keySet());
-        Map<String, Estimate> estimates = new LinkedHashMap<>();
-        samples.forEach((name, sample) ->
-                estimates.put(name, sample.estimate(metrics.require(name).unit())));
+        Map<String, Estimate> estimates = new LinkedHashMap<>(MetricSample.estimates(
+                plan.scenario(),
+                probes.stream().map(probe -> Measured.allOf(probe.run())).toList()));
         if (probes.stream().anyMatch(probe -> probe.isShort(plan))) {
             estimates.put(
                     LoadPoint.SHORT_RUN_SECONDS,

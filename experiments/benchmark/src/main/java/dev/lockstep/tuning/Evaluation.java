@@ -7,6 +7,7 @@ import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.Measured;
 import dev.lockstep.sweep.MetricSample;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 
 /**
@@ -18,13 +19,15 @@ import java.util.SortedMap;
  * @param violated the number of seeds that violated each bound, for the violated bounds only
  * @param failures the capsules of the runs in which a check failed
  * @param service how well each run served its clients
+ * @param metrics the values in each run of the metrics that the user measures besides the goal
  */
 record Evaluation(
         List<Measured> observations,
         List<Double> excesses,
         SortedMap<String, Integer> violated,
         List<Capsule> failures,
-        List<ServiceLevel> service) {
+        List<ServiceLevel> service,
+        List<Map<String, Measured>> metrics) {
 
     Evaluation {
         observations = List.copyOf(observations);
@@ -32,12 +35,13 @@ record Evaluation(
         violated = ImmutableSortedMap.copyOfSorted(violated);
         failures = List.copyOf(failures);
         service = List.copyOf(service);
+        metrics = List.copyOf(metrics);
     }
 
     /** Creates an evaluation with exact values and no clients. */
     Evaluation(
             List<Double> values, List<Double> excesses, SortedMap<String, Integer> violated, List<Capsule> failures) {
-        this(values.stream().map(Measured::of).toList(), excesses, violated, failures, List.of());
+        this(values.stream().map(Measured::of).toList(), excesses, violated, failures, List.of(), List.of());
     }
 
     List<Double> values() {

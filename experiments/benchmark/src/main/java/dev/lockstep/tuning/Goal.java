@@ -5,6 +5,8 @@ import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.metric.Grader;
 import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.node.Internal;
+import dev.lockstep.scenario.Scenario;
 import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.Estimate.Bound;
 import dev.lockstep.sweep.EstimateText;
@@ -36,6 +38,14 @@ public record Goal(
      */
     public static Goal parse(String name, boolean isMaximized, Collection<String> protocolMetrics) {
         return parse(name, isMaximized, MetricRegistry.ofNames(protocolMetrics));
+    }
+
+    /** Returns the names of the metrics that a scenario selects, except this goal. */
+    @Internal
+    public List<String> otherMetrics(Scenario scenario) {
+        return MetricRegistry.selectedIn(scenario).stream()
+                .filter(metric -> measure == null || !metric.equals(measure.figure()))
+                .toList();
     }
 
     /**

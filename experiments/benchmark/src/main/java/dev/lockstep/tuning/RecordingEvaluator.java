@@ -3,7 +3,6 @@ package dev.lockstep.tuning;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.sweep.Seeds;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,11 +11,13 @@ import org.jspecify.annotations.Nullable;
 /** Collects the results and the failed checks of another evaluator. */
 final class RecordingEvaluator implements Evaluator {
 
+    /** The evaluation of a setting with some seeds. */
+    record Entry(Setting setting, Seeds seeds, Evaluation evaluation) {}
+
     private final Evaluator evaluator;
     private final Runnable beforeEvaluation;
     private final Map<Setting, Evaluation> results = new LinkedHashMap<>();
-    private final List<Capsule> failures = new ArrayList<>();
-    private final List<Setting> failedSettings = new ArrayList<>();
+    private final List<Entry> entries = new ArrayList<>();
 
     RecordingEvaluator(Evaluator evaluator, Runnable beforeEvaluation) {
         this.evaluator = evaluator;
@@ -29,7 +30,7 @@ final class RecordingEvaluator implements Evaluator {
         Evaluation evaluation = evaluator.evaluate(setting, seeds);
         if (evaluation != null) {
             results.merge(setting, evaluation, (first, later) -> later.seeds() > first.seeds() ? later : first);
-            addFailures(setting, evaluation);
+            entries.add(new Entry(setting, seeds, evaluation));
         }
         return evaluation;
     }
@@ -42,18 +43,20 @@ final class RecordingEvaluator implements Evaluator {
     @Override
     public Map<Setting, Evaluation> evaluateEach(List<Setting> settings, long seed) {
         Map<Setting, Evaluation> each = evaluator.evaluateEach(settings, seed);
-        each.forEach(this::addFailures);
+        each.forEach((setting, evaluation) -> entries.add(new Entry(setting, Seeds.range(seed, seed), evaluation)));
         return each;
     }
 
-    private void addFailures(Setting setting, Evaluation evaluation) {
-        failures.addAll(evaluation.failures());
-        failedSettings.addAll(Collections.nCopies(evaluation.failures().size(), setting));
+    /** Returns every evaluation, in order. */
+    List<Entry> entries() {
+        return entries;
     }
 
     /** Returns the setting of each of {@link #failures}. */
     List<Setting> failedSettings() {
-        return List.copyOf(failedSettings);
+        return entries.stream()
+                .flatMap(entry -> entry.evaluation.failures().stream().map(failure -> entry.setting))
+                .toList();
     }
 
     /** Returns the result of {@link #evaluate} for each setting, in order: the first with the most seeds. */
@@ -63,6 +66,8 @@ final class RecordingEvaluator implements Evaluator {
 
     /** Returns the capsules of all runs in which a check failed. */
     List<Capsule> failures() {
-        return failures;
+        return entries.stream()
+                .flatMap(entry -> entry.evaluation.failures().stream())
+                .toList();
     }
 }

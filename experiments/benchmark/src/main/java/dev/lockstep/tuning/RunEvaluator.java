@@ -1,5 +1,7 @@
 package dev.lockstep.tuning;
 
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Maps;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.scenario.RunResult;
@@ -30,6 +32,7 @@ final class RunEvaluator implements Evaluator {
     private final TuningPlan plan;
     private final ScenarioTree source;
     private final ThresholdMeasure measure;
+    private final List<String> shown;
     private final int workers;
     private final SearchBudget budget;
     private final Function<Setting, SweepSink> sinks;
@@ -51,6 +54,7 @@ final class RunEvaluator implements Evaluator {
         this.plan = plan;
         this.source = source;
         this.measure = measure;
+        this.shown = plan.goal().otherMetrics(plan.scenario());
         this.workers = workers;
         this.budget = budget;
         this.sinks = sinks;
@@ -109,6 +113,7 @@ final class RunEvaluator implements Evaluator {
         private final SortedMap<String, Integer> violated = new TreeMap<>();
         private final List<Capsule> failures = new ArrayList<>();
         private final List<ServiceLevel> service = new ArrayList<>();
+        private final List<Map<String, Measured>> metrics = new ArrayList<>();
 
         Tally(Scenario scenario) {
             this.scenario = scenario;
@@ -131,10 +136,13 @@ final class RunEvaluator implements Evaluator {
                     .filter(metric -> !bounds.constrains(metric.name()))
                     .toList();
             service.add(ServiceLevel.of(scenario, result, reach));
+            if (!shown.isEmpty()) {
+                metrics.add(ImmutableMap.copyOf(Maps.filterKeys(Measured.allOf(run), shown::contains)));
+            }
         }
 
         Evaluation evaluation() {
-            return new Evaluation(values, excesses, violated, failures, service);
+            return new Evaluation(values, excesses, violated, failures, service, metrics);
         }
     }
 }

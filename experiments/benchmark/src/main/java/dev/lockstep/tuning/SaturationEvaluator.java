@@ -95,6 +95,7 @@ final class SaturationEvaluator implements Evaluator {
                 rates.stream().map(rate -> 0.0).toList(),
                 new TreeMap<>(),
                 List.of(),
-                own.service());
+                own.service(),
+                own.metrics());
     }
 }

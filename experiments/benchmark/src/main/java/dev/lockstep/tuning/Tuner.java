@@ -6,11 +6,13 @@ import dev.lockstep.saturation.SaturationPlan;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.sweep.Estimate;
+import dev.lockstep.sweep.MetricSample;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.sweep.SweepSink;
 import dev.lockstep.threshold.ThresholdMeasure;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +33,7 @@ public final class Tuner {
     private Strategy strategy = Strategy.MODEL;
     private int sampleSize;
     private boolean hasSampled;
+    private Map<Integer, Evaluation> byStep = Map.of();
 
     /**
      * Creates a tuner.
@@ -123,6 +126,7 @@ public final class Tuner {
                 start,
                 known,
                 budget::isOver);
+        byStep = search.evaluations();
         search.run(this::probe);
         Tuning.Ending ending = search.isStopped() ? earlyEnding() : Tuning.Ending.NOTHING_GAINS;
         budget.expect(sampleSize);
@@ -151,6 +155,44 @@ public final class Tuner {
     @Internal
     public long runs() {
         return budget.runs();
+    }
+
+    /** Returns the estimates of {@link Goal#otherMetrics} in a step, or for 0 in the original scenario. */
+    @Internal
+    public Map<String, Estimate> metricsOfStep(int number) {
+        Evaluation evaluation = byStep.get(number);
+        return evaluation == null ? Map.of() : MetricSample.estimates(plan.scenario(), evaluation.metrics());
+    }
+
+    /** Returns every setting that was measured, in order, and again if it ran with other seeds. */
+    @Internal
+    public List<MeasuredSetting> measured() {
+        return evaluator.entries().stream().map(this::measured).toList();
+    }
+
+    private MeasuredSetting measured(RecordingEvaluator.Entry entry) {
+        Evaluation evaluation = entry.evaluation();
+        if (!evaluation.failures().isEmpty()) {
+            List<String> checks = evaluation.failures().stream()
+                    .map(capsule -> capsule.violation().invariant())
+                    .distinct()
+                    .toList();
+            return new MeasuredSetting(entry.setting(), entry.seeds(), null, Map.of(), checks, List.of(), null);
+        }
+        Optional<String> loss = evaluator.entries().stream()
+                .filter(start -> start.setting().equals(Setting.START)
+                        && start.seeds().text().equals(entry.seeds().text())
+                        && start.evaluation().seeds() == evaluation.seeds())
+                .findFirst()
+                .flatMap(start -> ServiceLevel.loss(start.evaluation().service(), evaluation.service()));
+        return new MeasuredSetting(
+                entry.setting(),
+                entry.seeds(),
+                value(evaluation),
+                MetricSample.estimates(plan.scenario(), evaluation.metrics()),
+                List.of(),
+                crossed(evaluation),
+                loss.orElse(null));
     }
 
     /** Returns the bounds that keep a setting from being better: those that a higher rate, or else a better setting, crossed. */

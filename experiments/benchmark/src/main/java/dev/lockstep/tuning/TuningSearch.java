@@ -4,8 +4,10 @@ import dev.lockstep.control.search.Domain;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.sweep.Seeds;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -31,6 +33,7 @@ final class TuningSearch {
     private final Acceptance acceptance;
     private final BooleanSupplier isOver;
     private final List<Step> steps = new ArrayList<>();
+    private final Map<Integer, Evaluation> evaluations = new HashMap<>();
     private final Set<Setting> seen = new HashSet<>();
     private final Evaluation start;
     private final Setting known;
@@ -66,6 +69,7 @@ final class TuningSearch {
         this.best = start;
         this.isOver = isOver;
         seen.add(setting);
+        evaluations.put(0, start);
     }
 
     /** Runs the coordinate search alone. */
@@ -159,6 +163,11 @@ final class TuningSearch {
     /** Returns the steps tried so far. */
     List<Step> steps() {
         return List.copyOf(steps);
+    }
+
+    /** Returns the evaluation of each step that has one, by its number. That of the original scenario has the number 0. */
+    Map<Integer, Evaluation> evaluations() {
+        return evaluations;
     }
 
     /** Returns the best setting so far. */
@@ -268,6 +277,9 @@ final class TuningSearch {
                 decision.level(),
                 decision.verdict(),
                 decision.reason()));
+        if (evaluation != null) {
+            evaluations.put(steps.size(), evaluation);
+        }
     }
 
     private static String message(InvalidInputException rejection) {

@@ -30,10 +30,12 @@ final class CapacityCharts {
 
     private final SweepPlan plan;
     private final List<CellCapacity> found;
+    private final int omitted;
 
     CapacityCharts(SweepPlan plan, List<CellCapacity> cells) {
         this.plan = plan;
         this.found = cells.stream().filter(CellCapacity::sustainsLoad).toList();
+        this.omitted = cells.size() - found.size();
     }
 
     /** Returns the capacity by parameter, drawn like a metric of a sweep. */
@@ -45,7 +47,6 @@ final class CapacityCharts {
                 .map(cell -> new CellResult(cell.cell(), plan.seeds().count(), 0, Map.of(CAPACITY, range(cell))))
                 .toList();
         SweepResult sweep = new SweepResult(plan, plan.runs(), cells, 0, List.of(), "", 0);
-        int omitted = plan.cells().size() - found.size();
         return List.of(
                 new SweepCharts(sweep, new MetricLabels(sweep.metrics())).chart(CAPACITY, cells),
                 new Prose("Each value is the load that passes, and its interval ends at the load that fails."

@@ -2,11 +2,13 @@ package dev.lockstep.report;
 
 import static dev.lockstep.report.GoalText.PERCENT;
 
+import com.google.common.collect.ImmutableMap;
 import dev.lockstep.bottleneck.Diagnosis;
 import dev.lockstep.bottleneck.Effect;
 import dev.lockstep.bottleneck.Finding;
 import dev.lockstep.bottleneck.Tried;
 import dev.lockstep.metric.MetricLabel;
+import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.node.Internal;
 import dev.lockstep.page.Chart;
 import dev.lockstep.page.ChartAxis;
@@ -18,6 +20,7 @@ import dev.lockstep.page.Series;
 import dev.lockstep.page.Tone;
 import dev.lockstep.page.Verdict;
 import dev.lockstep.runlog.RunLog;
+import dev.lockstep.store.ShellWords;
 import dev.lockstep.sweep.CellResult;
 import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.EstimateText;
@@ -44,6 +47,9 @@ public final class DiagnosisReport {
     private final MetricLabel goal;
     private final String goalMetric;
 
+    /** The metrics that the user measures besides the goal. */
+    private final List<String> metrics;
+
     public DiagnosisReport(Diagnosis diagnosis) {
         this(diagnosis, List.of(), new RunLog(List.of()), Hints.OPTIONS);
     }
@@ -58,6 +64,7 @@ public final class DiagnosisReport {
         this.goal = GoalText.label(diagnosis.goal(), diagnosis.scenario());
         ThresholdMeasure measure = diagnosis.goal().measure();
         this.goalMetric = measure == null ? "" : measure.figure();
+        this.metrics = arms.isEmpty() ? List.of() : diagnosis.goal().otherMetrics(diagnosis.scenario());
     }
 
     /** Prints the conclusion, the changes that were tried, and the evidence. */
@@ -82,9 +89,10 @@ public final class DiagnosisReport {
 
         Outcome outcome = new Outcome("Diagnosis of " + diagnosis.scenario().name(), details).json(this::toJson);
         List<Row> rows = rows();
+        outcome.searchTable(() -> csv(rows));
         if (arms.isEmpty() || arms.get(0).violations() == 0) {
             outcome.summary()
-                    .showing(GoalText.metrics(diagnosis.goal()))
+                    .showing(GoalText.metrics(diagnosis.goal(), metrics))
                     .answer(conclusion(rows.get(0)))
                     .answer(table(rows))
                     .answer(legend(rows));
@@ -124,7 +132,58 @@ public final class DiagnosisReport {
         json.put("findings", diagnosis.findings());
         json.put("tried", diagnosis.tried());
         json.put("verdict", verdict());
+        if (!metrics.isEmpty()) {
+            json.put("measured", rows().stream().map(this::toJson).toList());
+        }
         return json;
+    }
+
+    private Map<String, Object> toJson(Row row) {
+        Map<String, Estimate> estimates = new LinkedHashMap<>();
+        metrics.forEach(metric -> row.estimate(metric).ifPresent(estimate -> estimates.put(metric, estimate)));
+        return ImmutableMap.of("change", row.change(), "measures", estimates);
+    }
+
+    private List<String> csv(List<Row> rows) {
+        SearchTable<Row> table = new SearchTable<>(rows)
+                .column("change", Row::change)
+                .column(
+                        "setting",
+                        row -> row.remedy()
+                                .map(tried -> ShellWords.join(tried.proposal().assignments()))
+                                .orElse(null))
+                .column(
+                        "whatIf",
+                        row -> row.remedy()
+                                .map(tried -> tried.proposal().isWhatIf())
+                                .orElse(null))
+                .column("limit", row -> row.remedy().map(Tried::limit).orElse(null))
+                .column("verdict", DiagnosisReport::verdictOf)
+                .column("reason", row -> row.remedy().map(Tried::reason).orElse(null))
+                .column(
+                        "caveat",
+                        row -> row.arm() == null
+                                ? null
+                                : runs.marksWithChecks(row.arm().cell()))
+                .column(
+                        "runSeconds",
+                        row -> row.arm() == null
+                                ? null
+                                : (Object)
+                                        (row.arm().cell().scenario().duration().toMillis() / 1e3))
+                .estimate(goalMetric, row -> Optional.ofNullable(row.value()).filter(value -> !row.hasFailed()))
+                .estimate("gain", row -> row.remedy().map(Tried::gain));
+        Stream.concat(Stream.of(RunFigures.OPERATIONS_PER_SECOND), metrics.stream())
+                .filter(metric -> !metric.equals(goalMetric))
+                .distinct()
+                .forEach(metric -> table.estimate(metric, row -> row.estimate(metric)));
+        return table.lines();
+    }
+
+    private static String verdictOf(Row row) {
+        return row.remedy()
+                .map(tried -> tried.isUncertain() ? "UNCERTAIN" : tried.effect().name())
+                .orElse(row.hasFailed() ? "CHECK_FAILED" : "UNCHANGED");
     }
 
     /** A row of the table. The unchanged scenario has no proposal, and a rejected proposal has no arm. */
@@ -132,6 +191,23 @@ public final class DiagnosisReport {
             @Nullable Tried tried,
             @Nullable CellResult arm,
             @Nullable Estimate value) {
+
+        Optional<Tried> remedy() {
+            return Optional.ofNullable(tried);
+        }
+
+        String change() {
+            return tried == null ? GoalText.UNCHANGED : tried.proposal().text();
+        }
+
+        boolean hasFailed() {
+            return arm != null && arm.violations() > 0;
+        }
+
+        Optional<Estimate> estimate(String metric) {
+            return Optional.ofNullable(
+                    arm == null || hasFailed() ? null : arm.measures().get(metric));
+        }
 
         @Nullable
         Estimate throughput() {
@@ -184,6 +260,15 @@ public final class DiagnosisReport {
         if (addsThroughput(rows.get(0))) {
             table.figures("throughput (op/s)", rows, row -> cell(row.throughput()));
         }
+        for (String metric : metrics) {
+            if (!metric.equals(RunFigures.OPERATIONS_PER_SECOND) || !addsThroughput(rows.get(0))) {
+                table.figures(
+                        MetricLabel.of(MetricRegistry.of(diagnosis.scenario()), metric)
+                                .title(),
+                        rows,
+                        row -> cell(row.estimate(metric).orElse(null)));
+            }
+        }
         return table.figures(goal.title(), rows, row -> cell(row.value()))
                 .figures(
                         GoalText.GAIN,
@@ -208,10 +293,12 @@ public final class DiagnosisReport {
                         + " is than in the unchanged scenario, paired by seed",
                 "an effect requires p < 0.05 (Holm-corrected) and a gain or loss of at least 1 %"));
         lines.addAll(EstimateText.legend(rows.stream()
-                .flatMap(row -> Stream.of(
-                        row.value(),
-                        row.throughput(),
-                        row.tried() == null ? null : row.tried().gain()))
+                .flatMap(row -> Stream.concat(
+                        Stream.of(
+                                row.value(),
+                                row.throughput(),
+                                row.tried() == null ? null : row.tried().gain()),
+                        metrics.stream().flatMap(metric -> row.estimate(metric).stream())))
                 .filter(Objects::nonNull)
                 .toList()));
         return lines;

@@ -28,10 +28,13 @@ final class GoalText {
         return (goal.isMaximized() ? "maximize " : "minimize ") + goal.name();
     }
 
-    /** Returns the metrics that a table of the goal's values shows. */
-    static List<String> metrics(Goal goal) {
+    /** Returns the metrics that a table of the goal and some others shows. */
+    static List<String> metrics(Goal goal, List<String> others) {
         ThresholdMeasure measure = goal.measure();
-        return List.of(measure == null ? RunFigures.OPERATIONS_PER_SECOND : measure.figure());
+        return Stream.concat(
+                        Stream.of(measure == null ? RunFigures.OPERATIONS_PER_SECOND : measure.figure()),
+                        others.stream())
+                .toList();
     }
 
     static MetricLabel label(Goal goal, Scenario scenario) {

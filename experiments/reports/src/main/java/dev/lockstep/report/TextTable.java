@@ -81,7 +81,8 @@ public final class TextTable {
         return cells.stream().allMatch(String::isEmpty) ? this : text(header).extend(cells);
     }
 
-    private TextTable extend(List<String> cells) {
+    /** Fills the last column, which was added after the rows. */
+    TextTable extend(List<String> cells) {
         for (int row = 0; row < cells.size(); row++) {
             rows.set(
                     row,

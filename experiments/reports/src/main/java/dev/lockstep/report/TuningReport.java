@@ -27,6 +27,7 @@ import dev.lockstep.sweep.EstimateText;
 import dev.lockstep.tuning.Goal;
 import dev.lockstep.tuning.Hints;
 import dev.lockstep.tuning.ParameterEffects;
+import dev.lockstep.tuning.Setting;
 import dev.lockstep.tuning.Step;
 import dev.lockstep.tuning.Tuner;
 import dev.lockstep.tuning.Tuning;
@@ -59,13 +60,20 @@ public final class TuningReport {
     private final Goal goal;
     private final MetricLabel label;
     private final Hints hints;
+    private final TuningMeasurements measured;
 
     public TuningReport(Tuning tuning) {
-        this(tuning, Hints.OPTIONS);
+        this(tuning, Hints.OPTIONS, TuningMeasurements.none(tuning));
     }
 
+    /** Creates a report that also has what the finished tuner measured besides the goal. */
     @Internal
-    public TuningReport(Tuning tuning, Hints hints) {
+    public TuningReport(Tuning tuning, Tuner tuner, Hints hints) {
+        this(tuning, hints, TuningMeasurements.of(tuning, tuner));
+    }
+
+    private TuningReport(Tuning tuning, Hints hints, TuningMeasurements measured) {
+        this.measured = measured;
         this.tuning = tuning;
         this.hints = hints;
         this.goal = tuning.plan().goal();
@@ -123,7 +131,10 @@ public final class TuningReport {
                                 + log.name(saved.run().cell(), saved.run().seed()))));
         facts.add(new Fact("runs", tuner.runs() + ", including any probes, sample and validation"));
         outcome.details().gap().cost(new Facts(facts));
-        return outcome;
+        List<Setting> leading = List.of(Setting.START, tuning.setting());
+        return outcome.fields(measured.fields())
+                .searchTable(() -> measured.csv(setting ->
+                        leading.contains(setting) ? runs.marksWithChecks(rows.get(leading.indexOf(setting))) : ""));
     }
 
     private Outcome outcome(
@@ -133,10 +144,9 @@ public final class TuningReport {
         addVerdicts(outcome, isSafe);
         if (tuning.start() != null) {
             List<Step> shown = hasManySteps() ? kept() : tuning.steps();
-            List<Integer> numbers = Stream.concat(Stream.of(0), shown.stream().map(Step::number))
-                    .toList();
+            List<Integer> numbers = numbers(shown, true);
             outcome.summary()
-                    .showing(GoalText.metrics(tuning.plan().goal()))
+                    .showing(GoalText.metrics(goal, measured.metrics()))
                     .answer(new Facts(facts(limits)))
                     .answer(table(shown, true).optionalText("caveat", numbers, marks::apply))
                     .answer(legend(shown));
@@ -189,6 +199,7 @@ public final class TuningReport {
             facts.add(new Fact("result", noGain()));
         }
         if (isUsable) {
+            facts.addAll(measured.facts());
             facts.addAll(thresholds(limits));
         }
         if (isUsable && tuning.hasFound()) {
@@ -301,22 +312,27 @@ public final class TuningReport {
                 .figures("step")
                 .text("change", CHANGE_WIDTH)
                 .keyed()
-                .figures(label.title(), GoalText.GAIN)
-                .text("verdict");
+                .figures(label.title(), GoalText.GAIN);
+        List<String> verdicts = new ArrayList<>();
         if (hasStart) {
-            String crossed =
-                    tuning.startCrossed().isEmpty() ? "" : "crosses " + String.join(", ", tuning.startCrossed());
-            table.row("0", GoalText.UNCHANGED, EstimateText.of(tuning.start()), "", crossed);
+            table.row("0", GoalText.UNCHANGED, EstimateText.of(tuning.start()), "");
+            verdicts.add(tuning.startCrossed().isEmpty() ? "" : "crosses " + String.join(", ", tuning.startCrossed()));
         }
         for (Step step : steps) {
             table.row(
                     Integer.toString(step.number()),
                     step.path() + " " + step.from() + " -> " + step.to(),
                     EstimateText.of(step.value()),
-                    GoalText.percent(step.gain()),
-                    step.verdict().name().toLowerCase(Locale.ROOT).replace('_', ' ') + ": " + step.reason());
+                    GoalText.percent(step.gain()));
+            verdicts.add(step.verdict().name().toLowerCase(Locale.ROOT).replace('_', ' ') + ": " + step.reason());
         }
-        return table;
+        return measured.addTo(table, numbers(steps, hasStart)).text("verdict").extend(verdicts);
+    }
+
+    private static List<Integer> numbers(List<Step> steps, boolean hasStart) {
+        return Stream.concat(
+                        hasStart ? Stream.of(0) : Stream.empty(), steps.stream().map(Step::number))
+                .toList();
     }
 
     private List<String> legend(List<Step> shown) {
@@ -326,7 +342,7 @@ public final class TuningReport {
         }
         lines.add("the table has the search seeds; a gain is over the last kept step, paired by seed");
         lines.addAll(EstimateText.legend(Stream.concat(
-                        Stream.of(tuning.start()),
+                        Stream.concat(Stream.of(tuning.start()), measured.estimates(numbers(shown, true))),
                         tuning.steps().stream().flatMap(step -> Stream.of(step.value(), step.gain())))
                 .filter(Objects::nonNull)
                 .toList()));

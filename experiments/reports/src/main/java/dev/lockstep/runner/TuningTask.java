@@ -82,7 +82,7 @@ public final class TuningTask implements StudyTask {
         Tuning result = search.run();
         tuning = result;
         List<Cell> rows = addRuns(result, log);
-        return new TuningReport(result, entry::hint)
+        return new TuningReport(result, search, entry::hint)
                 .outcome(search, rows, log, isSafe)
                 .fields(Map.of("runs", search.runs()));
     }

@@ -130,6 +130,16 @@ public final class MetricRegistry {
         return measured;
     }
 
+    /** Returns the names, without aliases, of the metrics that a scenario selects. Its protocol may lack some of them. */
+    @Internal
+    public static List<String> selectedIn(Scenario scenario) {
+        MetricRegistry known = of(scenario);
+        return MetricSelection.of(scenario).names().stream()
+                .map(name -> known.find(name).map(Metric::name).orElse(name))
+                .distinct()
+                .toList();
+    }
+
     /** Rejects a metric that this registry lacks, and explains why for one of its scenarios. */
     @Internal
     public void requireComputed(List<Metric> metrics, Scenario example) {
