@@ -1,6 +1,5 @@
 package dev.lockstep.cli;
 
-import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.metric.MetricConstants;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.node.Internal;
@@ -33,18 +32,5 @@ public final class MeasureOption {
     /** Returns the values as typed. */
     public List<String> names() {
         return measures;
-    }
-
-    /** Returns the scenario with the selected metrics, for a search, on which a built-in one would have no effect. */
-    public Scenario forSearch(Scenario scenario) {
-        Scenario measured = applyTo(scenario, MetricRegistry::of);
-        MetricSelection selection = MetricSelection.of(measured);
-        for (String name : selection.names()) {
-            if (!selection.adds(name)) {
-                throw new InvalidInputException("--measure " + name
-                        + " must be a metric of your own: a search can always use the built-in ones");
-            }
-        }
-        return measured;
     }
 }

@@ -168,7 +168,7 @@ class ExperimentTest {
         assertRejected(
                 BASE.constraint("nodes<4").compareWith("five", scenario -> scenario.nodes(5))::run,
                 "constraint must not be combined with compareWith");
-        assertRejected(BASE.saveTo(directory)::capacity, "saveTo must not be combined with capacity");
+        assertRejected(BASE.saveTo(directory).resume()::capacity, "resume must not be combined with capacity");
         assertRejected(
                 BASE.vary("workload", Workloads.openLoop(5), Workloads.closedLoop(1))::capacity, "Workloads.openLoop");
         assertRejected(() -> BASE.capacity(5, 100), "precision=5");

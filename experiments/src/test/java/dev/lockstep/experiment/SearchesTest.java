@@ -180,7 +180,7 @@ class SearchesTest {
         assertRejected(RAFT.seeds(1, 1).tuning(), "seeds 1");
         assertThatThrownBy(tuning::maximizeCapacity).hasMessageContaining("Workloads.openLoop");
         assertThatThrownBy(() -> RAFT.vary("nodes", 3, 5).tuning()).hasMessageStartingWith("vary with several");
-        assertThatThrownBy(() -> RAFT.measure(THROUGHPUT).diagnose()).hasMessageStartingWith("measure must not");
+        assertThatThrownBy(() -> RAFT.threshold("failed<1%").diagnose()).hasMessageEndingWith("use tuning()");
     }
 
     @ParameterizedTest

@@ -12,6 +12,7 @@ import dev.lockstep.report.RunDetails;
 import dev.lockstep.report.RunSummary;
 import dev.lockstep.runlog.RunLog;
 import dev.lockstep.saturation.SaturationPlan;
+import dev.lockstep.scenario.MetricSelection;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
@@ -124,7 +125,11 @@ class StudyRunnerTest {
         SweepPlan grid =
                 new SweepPlan(ScenarioTree.of(scenario), List.of(), seeds, List.of(Cell.of(0, Map.of(), scenario)), 0);
         CapacityTask task = new CapacityTask(
-                grid, one -> new SaturationPlan(one, seeds, List.of("succeeded>=95%"), 0.1, 40), workers, false);
+                grid,
+                MetricSelection.NONE,
+                one -> new SaturationPlan(one, seeds, List.of("succeeded>=95%"), 0.1, 40),
+                workers,
+                false);
         return StudyRunner.run(task, new JavaEntryPoint("capacity"));
     }
 

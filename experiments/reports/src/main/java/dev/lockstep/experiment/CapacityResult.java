@@ -7,7 +7,6 @@ import dev.lockstep.report.CapacityReport;
 import dev.lockstep.report.Outcome;
 import dev.lockstep.runner.CapacityTask;
 import dev.lockstep.runner.JavaEntryPoint;
-import dev.lockstep.runner.StudyRunner;
 import dev.lockstep.saturation.CellCapacity;
 import dev.lockstep.saturation.LoadPoint;
 import dev.lockstep.saturation.Saturation;
@@ -62,8 +61,8 @@ public final class CapacityResult extends StudyResult<CapacityResult> {
             requireSearchable(scenario, bounds);
             return new SaturationPlan(scenario, plan.seeds(), bounds, precision, maxRate);
         };
-        CapacityTask task = new CapacityTask(plan, planner, setup.workers(), !setup.isBestFitOnly);
-        return new CapacityResult(setup.grid, plan, task, StudyRunner.run(task, new JavaEntryPoint("capacity")));
+        CapacityTask task = new CapacityTask(plan, setup.selection(), planner, setup.workers(), !setup.isBestFitOnly);
+        return new CapacityResult(setup.grid, plan, task, Searches.run(task, setup, new JavaEntryPoint("capacity")));
     }
 
     /** The plan rejects these mistakes too, but in terms of the command line. */

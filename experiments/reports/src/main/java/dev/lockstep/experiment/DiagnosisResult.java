@@ -9,7 +9,6 @@ import dev.lockstep.protocol.Metric;
 import dev.lockstep.report.Outcome;
 import dev.lockstep.runner.DiagnosisTask;
 import dev.lockstep.runner.JavaEntryPoint;
-import dev.lockstep.runner.StudyRunner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.sweep.Estimate;
@@ -55,9 +54,9 @@ public final class DiagnosisResult extends StudyResult<DiagnosisResult> {
     private final DiagnosisTask task;
     private final Outcome outcome;
 
-    private DiagnosisResult(DiagnosisTask task) {
+    private DiagnosisResult(DiagnosisTask task, Setup setup) {
         this.task = task;
-        this.outcome = StudyRunner.run(task, new JavaEntryPoint("diagnose"));
+        this.outcome = Searches.run(task, setup, new JavaEntryPoint("diagnose"));
     }
 
     /** Diagnoses for a metric, or for the default goal if it is null. */
@@ -69,7 +68,7 @@ public final class DiagnosisResult extends StudyResult<DiagnosisResult> {
             throw new IllegalArgumentException("seeds=" + seeds.text() + " must be at least two seeds for diagnose");
         }
         Goal goal = metric == null ? null : Searches.goal(metric, isMaximized, scenario);
-        return new DiagnosisResult(new DiagnosisTask(scenario, seeds, goal, setup.workers()));
+        return new DiagnosisResult(new DiagnosisTask(scenario, seeds, goal, setup.workers()), setup);
     }
 
     /** Returns the metric to which the gains refer. */

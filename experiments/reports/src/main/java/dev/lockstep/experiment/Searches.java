@@ -2,13 +2,20 @@ package dev.lockstep.experiment;
 
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.protocol.Metric;
+import dev.lockstep.report.Outcome;
+import dev.lockstep.runner.EntryPoint;
+import dev.lockstep.runner.SavedSearch;
+import dev.lockstep.runner.StudyRunner;
+import dev.lockstep.runner.StudyTask;
 import dev.lockstep.scenario.MetricSelection;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.sweep.Seeds;
+import dev.lockstep.sweep.SweepPlan;
 import dev.lockstep.tuning.Goal;
+import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** What diagnosis and tuning have in common: each tries changes to one scenario. */
+/** What capacity searches, diagnosis and tuning have in common. */
 final class Searches {
 
     private Searches() {}
@@ -17,13 +24,16 @@ final class Searches {
     static Scenario scenario(Setup setup, @Nullable Metric goal) {
         MetricSelection metrics =
                 goal == null ? setup.selection() : setup.selection().with(goal);
-        return setup.grid
-                .prepare(Seeds.range(1, 1), 1)
-                .measuring(metrics)
-                .plan()
-                .cells()
-                .get(0)
-                .scenario();
+        SweepPlan plan = setup.prepare(Seeds.range(1, 1)).measuring(metrics).plan();
+        Scenario scenario = plan.cells().get(0).scenario();
+        // a sweep passes built-in metrics to its output, but a search reads them from its scenario
+        return setup.metrics().isEmpty() ? scenario : metrics.applyTo(scenario);
+    }
+
+    /** Runs a search, and saves it if the experiment has a directory. */
+    static Outcome run(StudyTask search, Setup setup, EntryPoint entry) {
+        Path directory = setup.directory();
+        return StudyRunner.run(SavedSearch.of(search, directory == null ? null : directory.toAbsolutePath()), entry);
     }
 
     static Goal goal(Metric metric, boolean isMaximized, Scenario scenario) {

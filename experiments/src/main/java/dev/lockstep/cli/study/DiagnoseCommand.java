@@ -1,22 +1,20 @@
 package dev.lockstep.cli.study;
 
 import dev.lockstep.bottleneck.BottleneckAnalysis;
-import dev.lockstep.cli.CommandEntryPoint;
 import dev.lockstep.cli.CommandSession.SharedOption;
 import dev.lockstep.cli.ExitCode;
-import dev.lockstep.cli.SetOption;
+import dev.lockstep.cli.ExperimentOptions;
 import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
-import dev.lockstep.cli.Workers;
+import dev.lockstep.experiment.Setting;
+import dev.lockstep.experiment.Verb;
+import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.runner.DiagnosisTask;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.sweep.Seeds;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** Implements {@code lockstep diagnose}. */
 @Command(
@@ -35,23 +33,12 @@ import picocli.CommandLine.Parameters;
         })
 public final class DiagnoseCommand extends Subcommand {
 
-    @Parameters(paramLabel = "SCENARIO", description = "A YAML file or a name from 'lockstep list experiments'.")
-    private String scenario = "";
+    private final ExperimentOptions inputs = accept(Verb.DIAGNOSE)
+            .describing(Setting.SEEDS, "Seeds per change, at least two. Default: 1..5, or 1..20 with regions.")
+            .describing(Setting.OUT, SearchRun.OUT_HELP);
 
     @ArgGroup(exclusive = true)
     private @Nullable GoalOption goal;
-
-    @Option(
-            names = {"--seeds", "--seed"},
-            paramLabel = "SEEDS",
-            description = "Seeds per change, at least two. Default: 1..5, or 1..20 with regions.")
-    private @Nullable String seeds;
-
-    @Mixin
-    private final SetOption changes = new SetOption();
-
-    @Mixin
-    private Workers workers = new Workers();
 
     public DiagnoseCommand(Terminal terminal) {
         super(terminal, SharedOption.SUMMARY, SharedOption.JSON, SharedOption.HISTORY, SharedOption.REPORT);
@@ -59,11 +46,13 @@ public final class DiagnoseCommand extends Subcommand {
 
     @Override
     protected int execute() {
-        Scenario given = changes.changed(scenario);
+        Scenario given = inputs.scenario(MetricRegistry::of);
         Scenario changed = goal == null ? given : goal.measuredIn(given);
-        Seeds chosen = seeds == null ? Seeds.range(1, BottleneckAnalysis.defaultSeeds(changed)) : Seeds.parse(seeds);
+        Seeds chosen = inputs.seeds()
+                .map(Seeds::parse)
+                .orElseGet(() -> Seeds.range(1, BottleneckAnalysis.defaultSeeds(changed)));
         DiagnosisTask task =
-                new DiagnosisTask(changed, chosen, goal == null ? null : goal.of(changed), workers.count());
-        return ExitCode.of(CommandEntryPoint.run(task, session), session);
+                new DiagnosisTask(changed, chosen, goal == null ? null : goal.of(changed), inputs.workers());
+        return ExitCode.of(SearchRun.run(task, inputs.out(), session), session);
     }
 }

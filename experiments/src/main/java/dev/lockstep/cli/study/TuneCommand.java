@@ -1,20 +1,19 @@
 package dev.lockstep.cli.study;
 
-import dev.lockstep.cli.CommandEntryPoint;
 import dev.lockstep.cli.CommandSession.SharedOption;
 import dev.lockstep.cli.ExitCode;
-import dev.lockstep.cli.MeasureOption;
+import dev.lockstep.cli.ExperimentOptions;
 import dev.lockstep.cli.OptionValues;
 import dev.lockstep.cli.ScenarioSource;
-import dev.lockstep.cli.SetOption;
 import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
-import dev.lockstep.cli.Workers;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.experiment.Setting;
+import dev.lockstep.experiment.Verb;
 import dev.lockstep.history.HistoryStore;
+import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.report.Outcome;
 import dev.lockstep.runner.TuningTask;
-import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.sweep.Seeds;
@@ -26,9 +25,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** Implements {@code lockstep tune}. */
 @Command(
@@ -50,18 +47,18 @@ import picocli.CommandLine.Parameters;
         })
 public final class TuneCommand extends Subcommand {
 
-    @Parameters(paramLabel = "SCENARIO", description = "A YAML file or a name from 'lockstep list experiments'.")
-    private String scenario = "";
+    private final ExperimentOptions inputs = accept(Verb.TUNE)
+            .describing(
+                    Setting.THRESHOLD,
+                    "A threshold that every run must meet, such as 'latency.p99<50ms'. If the scenario crosses it, the"
+                            + " search first looks for a configuration that meets it. Repeatable.")
+            .describing(
+                    Setting.SEEDS,
+                    "Seeds per configuration, at least two. Default: 1.." + TuningPlan.DEFAULT_SEEDS + ".")
+            .describing(Setting.OUT, SearchRun.OUT_HELP);
 
     @ArgGroup(exclusive = true, multiplicity = "1")
     private GoalOption goal = new GoalOption();
-
-    @Option(
-            names = {"--threshold", "--subject-to"},
-            paramLabel = "BOUND",
-            description = "A threshold that every run must meet, such as 'latency.p99<50ms'. If the scenario"
-                    + " crosses it, the search first looks for a configuration that meets it. Repeatable.")
-    private List<String> bounds = new ArrayList<>();
 
     @Option(
             names = "--over",
@@ -85,13 +82,6 @@ public final class TuneCommand extends Subcommand {
     private String budget = "";
 
     @Option(
-            names = {"--seeds", "--seed"},
-            paramLabel = "SEEDS",
-            defaultValue = "1.." + TuningPlan.DEFAULT_SEEDS,
-            description = "Seeds per configuration, at least two. Default: ${DEFAULT-VALUE}.")
-    private String seeds = "";
-
-    @Option(
             names = "--strategy",
             paramLabel = "NAME",
             description = "model (default): a surrogate model chooses the first settings. coordinate: change one"
@@ -105,29 +95,19 @@ public final class TuneCommand extends Subcommand {
                     + " 10 per parameter, at least 30.")
     private @Nullable Integer samples;
 
-    @Mixin
-    private final SetOption changes = new SetOption();
-
-    @Mixin
-    private final MeasureOption measures = new MeasureOption();
-
-    @Mixin
-    private Workers workers = new Workers();
-
     public TuneCommand(Terminal terminal) {
         super(terminal, SharedOption.SUMMARY, SharedOption.JSON, SharedOption.HISTORY, SharedOption.REPORT);
     }
 
     @Override
     protected int execute() {
-        CatalogEntry entry = ScenarioSource.find(scenario);
-        Scenario changed = goal.measuredIn(measures.forSearch(ScenarioSource.changed(entry, changes.assignments())));
-        ScenarioTree source = ScenarioSource.tree(entry).with(changes.assignments());
+        Scenario changed = goal.measuredIn(inputs.scenario(MetricRegistry::of));
+        ScenarioTree source = ScenarioSource.tree(inputs.entry()).with(inputs.assignments());
         TuningPlan plan = plan(changed, source);
         if (samples != null) {
             plan.requireSamples(samples);
         }
-        int runsAtOnce = workers.count();
+        int runsAtOnce = inputs.workers();
         KnownSetting known = known(plan, source.with(plan.loadAssignments()));
         TuningTask task = new TuningTask(plan, source, runsAtOnce, tuner -> {
             tuner.using(strategy);
@@ -139,7 +119,7 @@ public final class TuneCommand extends Subcommand {
                 tuner.tryingFirst(known.setting());
             }
         });
-        Outcome outcome = CommandEntryPoint.run(task, session);
+        Outcome outcome = SearchRun.run(task, inputs.out(), session);
         task.requireResult(Hints.OPTIONS);
         return ExitCode.of(outcome, session);
     }
@@ -163,9 +143,9 @@ public final class TuneCommand extends Subcommand {
         return new TuningPlan(
                 changed,
                 goal.of(changed),
-                bounds,
+                inputs.thresholds(),
                 TuningPlan.parseParameters(over, changed.protocol(), source, Hints.OPTIONS),
-                Seeds.parse(seeds),
+                inputs.seeds().map(Seeds::parse).orElseGet(() -> Seeds.range(1, TuningPlan.DEFAULT_SEEDS)),
                 OptionValues.fraction("--gain", gain),
                 OptionValues.duration("--budget", budget));
     }
