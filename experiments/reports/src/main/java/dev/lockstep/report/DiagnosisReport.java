@@ -20,7 +20,6 @@ import dev.lockstep.page.Series;
 import dev.lockstep.page.Tone;
 import dev.lockstep.page.Verdict;
 import dev.lockstep.runlog.RunLog;
-import dev.lockstep.store.ShellWords;
 import dev.lockstep.sweep.CellResult;
 import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.EstimateText;
@@ -42,6 +41,7 @@ public final class DiagnosisReport {
 
     private final Diagnosis diagnosis;
     private final List<CellResult> arms;
+    private final RunLog log;
     private final RunLogReport runs;
     private final Hints hints;
     private final MetricLabel goal;
@@ -59,6 +59,7 @@ public final class DiagnosisReport {
     public DiagnosisReport(Diagnosis diagnosis, List<CellResult> arms, RunLog log, Hints hints) {
         this.diagnosis = diagnosis;
         this.arms = arms;
+        this.log = log;
         this.runs = new RunLogReport(log);
         this.hints = hints;
         this.goal = GoalText.label(diagnosis.goal(), diagnosis.scenario());
@@ -150,7 +151,7 @@ public final class DiagnosisReport {
                 .column(
                         "setting",
                         row -> row.remedy()
-                                .map(tried -> ShellWords.join(tried.proposal().assignments()))
+                                .map(tried -> String.join(" ", tried.proposal().assignments()))
                                 .orElse(null))
                 .column(
                         "whatIf",
@@ -158,7 +159,7 @@ public final class DiagnosisReport {
                                 .map(tried -> tried.proposal().isWhatIf())
                                 .orElse(null))
                 .column("limit", row -> row.remedy().map(Tried::limit).orElse(null))
-                .column("verdict", DiagnosisReport::verdictOf)
+                .column("verdict", this::verdictOf)
                 .column("reason", row -> row.remedy().map(Tried::reason).orElse(null))
                 .column(
                         "caveat",
@@ -180,10 +181,12 @@ public final class DiagnosisReport {
         return table.lines();
     }
 
-    private static String verdictOf(Row row) {
+    private String verdictOf(Row row) {
+        // a short run of the unchanged scenario may have failed, which its arm does not include
+        boolean hasFailed = log.failed().stream().anyMatch(run -> run.cell().index() == 0);
         return row.remedy()
                 .map(tried -> tried.isUncertain() ? "UNCERTAIN" : tried.effect().name())
-                .orElse(row.hasFailed() ? "CHECK_FAILED" : "UNCHANGED");
+                .orElse(hasFailed ? "CHECK_FAILED" : "UNCHANGED");
     }
 
     /** A row of the table. The unchanged scenario has no proposal, and a rejected proposal has no arm. */

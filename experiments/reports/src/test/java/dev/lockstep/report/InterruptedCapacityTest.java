@@ -2,10 +2,18 @@ package dev.lockstep.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.runlog.RunLog;
 import dev.lockstep.saturation.Bracket;
+import dev.lockstep.saturation.CellCapacity;
+import dev.lockstep.saturation.Saturation;
 import dev.lockstep.saturation.SaturationPlan;
 import dev.lockstep.saturation.SeedSaturation;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.sweep.Axis;
+import dev.lockstep.sweep.Cell;
+import dev.lockstep.sweep.Sweep;
+import dev.lockstep.sweep.SweepPlan;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -13,6 +21,27 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class InterruptedCapacityTest {
+    @Test
+    void anInterruptedGridKeepsItsFinishedCellsAndMarksTheOthers() {
+        SweepPlan grid = Sweep.of(ScenarioTree.parse("protocol: raft"))
+                .axis(Axis.parse("nodes=3,5"))
+                .prepare()
+                .plan();
+        Cell second = grid.cells().get(1);
+        SaturationPlan plan = new SaturationPlan(second.scenario(), grid.seeds(), List.of("failed<1%"), 0.02, 1e6);
+        Saturation found =
+                new Saturation(plan, List.of(new SeedSaturation(1, 1e6, null, List.of(), 9)), null, List.of());
+
+        Outcome outcome = new CapacityReport(
+                        grid, plan, List.of(new CellCapacity(second, found)), new RunLog(grid.cells()))
+                .interrupted(List.of());
+
+        assertThat(outcome.status()).isEqualTo(Outcome.Status.INTERRUPTED);
+        assertThat(outcome.page("").toString()).contains("interrupted: 1 of 2 cells", "at least 1,000,000");
+        assertThat(outcome.searchTable().get(1)).startsWith("0,3,INTERRUPTED,,,,");
+        assertThat(outcome.searchTable().get(2)).startsWith("1,5,AT_LIMIT,,1000000.0,LOWER,,");
+    }
+
     @Test
     void anInterruptedSearchPrintsItsBracketAndNoCapacity() {
         SaturationPlan plan = new SaturationPlan(
