@@ -97,6 +97,12 @@ class SearchOptionsTest {
     }
 
     @Test
+    void aSearchWithoutACapacitySaysThatItMeasuredNoMetric() throws IOException {
+        assertThat(run(SERVER, "saturate --most 50 --precision 20% --measure latency.mean").out)
+                .containsPattern("not measured +mean latency \\(ms\\): ");
+    }
+
+    @Test
     void aDiagnosisShowsAMetricForEachChange() throws IOException {
         JsonNode measured = run(SERVER, "diagnose --json --measure latency.mean", out())
                 .json()
