@@ -61,6 +61,15 @@ final class ExperimentArguments {
                 .build();
         command.addPositional(operand);
         arguments.put(Setting.SCENARIO, operand);
+        if (verb == Verb.REAL) {
+            command.addPositional(PositionalParamSpec.builder()
+                    .paramLabel("OTHER")
+                    .index("1..*")
+                    .arity("0..*")
+                    .type(String[].class)
+                    .description("Further scenarios, each of which is an arm.")
+                    .build());
+        }
     }
 
     private void addCellOptions() {

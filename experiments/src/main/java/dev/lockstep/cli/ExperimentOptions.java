@@ -78,17 +78,21 @@ public final class ExperimentOptions {
 
     // The arguments as typed
 
-    /** Returns the operands: none or one, and any number for {@code compare}. */
+    /** Returns the operands: none or one, and any number for {@code compare} and {@code real}. */
     public List<String> scenarios() {
-        return texts(Setting.SCENARIO);
+        return session.command().positionalParameters().stream()
+                .dropWhile(operand -> !operand.equals(argument(Setting.SCENARIO)))
+                .flatMap(operand -> operand.stringValues().stream())
+                .toList();
     }
 
-    /** Returns the values of {@code --set}, and {@code --duration} as one of them. {@code real} applies the {@link #duration} itself. */
+    /** Returns the values of {@code --set}, and {@code --duration} as one of them. {@code real} applies the {@link #duration} itself, unless the others need it. */
     public List<String> assignments() {
         List<String> all = new ArrayList<>(texts(Setting.SET));
-        if (verb != Verb.REAL) {
-            duration().ifPresent(length -> all.add("duration=" + length));
-        }
+        duration()
+                .map(length -> "duration=" + length)
+                .filter(length -> verb != Verb.REAL || Assignments.areValidOnlyWith(length, all, binder))
+                .ifPresent(all::add);
         return all;
     }
 
