@@ -176,6 +176,17 @@ public final class ExperimentOptions {
         return cells.withOptions(seeds().map(Seeds::parse).orElse(null), selection, thresholds(), workers(), out());
     }
 
+    /**
+     * Returns the cells of a baseline, whose scenario and overrides may be stored ones. The first arm is named as in Java, because
+     * the path of a file may change.
+     */
+    public Setup cellsOfBaseline(CatalogEntry base, List<String> overrides, List<String> changes) {
+        Assignments values = Assignments.asValuesOrLists(overrides, all -> ScenarioSource.changed(base, all));
+        return new TypedGrid(base, List.of(ScenarioSource.tree(base).protocolName()), values, changes, List.of())
+                .setup()
+                .withOptions(null, MetricSelection.NONE, List.of(), workers(), null);
+    }
+
     /** Only {@code run} and a grid have parameters of an experiment: elsewhere they are unknown fields. */
     private Scenario bind(List<String> assignments) {
         if (verb != Verb.RUN) {

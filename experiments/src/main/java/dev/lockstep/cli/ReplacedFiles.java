@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
 
 /** The inputs and outputs of a command. It rejects an output that is also an input, under any name, as soon as it knows both. */
 @Internal
@@ -48,7 +49,15 @@ public final class ReplacedFiles {
         for (ArgSpec argument : command.args()) {
             String name = argument instanceof OptionSpec option ? option.longestName() : "";
             for (String value : argument.stringValues()) {
-                add(command, name, value);
+                if (argument instanceof PositionalParamSpec operand
+                        && operand.index().min() == 0
+                        && command.name().equals("save")) {
+                    Stream.of(value)
+                            .filter(file -> file.endsWith(".json"))
+                            .forEach(file -> writes(new File(file), "save " + file));
+                } else {
+                    add(command, name, value);
+                }
                 // a directory with the name of a protocol or experiment is no input
                 if (name.isEmpty() && List.of(argument.auxiliaryTypes()).contains(Path.class)) {
                     readsAll(value, STORED);
@@ -63,7 +72,7 @@ public final class ReplacedFiles {
 
     /** Adds the value of an option, or of an operand if the option is empty. */
     private void add(CommandSpec command, String option, String value) {
-        String writer = (option.isEmpty() ? command.name() : option) + " " + value;
+        String writer = option + " " + value;
         if (option.equals("--out")) {
             filesOfOut(command.name()).forEach(name -> writes(new File(value, name), writer));
             if (!valuesOf(command, "--resume").isEmpty()) {
@@ -77,8 +86,6 @@ public final class ReplacedFiles {
             File directory =
                     new File(valuesOf(command, "--out").stream().findFirst().orElse("."));
             filesIn(directory, SHRUNK).forEach(file -> writes(file, option));
-        } else if (option.isEmpty() && command.name().equals("save")) {
-            Stream.of(value).filter(name -> name.endsWith(".json")).forEach(name -> writes(new File(name), writer));
         } else if (option.equals("--all") || option.equals("--stored")) {
             readsAll(value, STORED);
         } else if (option.equals("--storage")) {

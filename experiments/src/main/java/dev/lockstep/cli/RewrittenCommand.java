@@ -29,13 +29,13 @@ public final class RewrittenCommand {
     private final Assignments assignments;
     private final List<Option> options = new ArrayList<>();
     private final Set<String> omitted = new LinkedHashSet<>();
-    private String command;
+    private List<String> command;
     private List<String> scenarios;
 
     RewrittenCommand(CommandSession session, List<String> scenarios, Assignments assignments) {
         this.scenarios = scenarios;
         this.assignments = assignments;
-        this.command = session.command().name();
+        this.command = List.of(session.command().name());
         Map<OptionSpec, Integer> counts = new IdentityHashMap<>();
         for (OptionSpec option :
                 session.command().commandLine().getParseResult().matchedOptions()) {
@@ -73,7 +73,7 @@ public final class RewrittenCommand {
         if (verb == Verb.REAL) {
             removing(Setting.REAL_THREADS.option());
         }
-        command = verb.command();
+        command = List.of(verb.command());
         CommandSpec target = Lockstep.command(verb.command());
         omit(option -> !isVisible(target, option.name));
         if (verb == Verb.TUNE
@@ -100,6 +100,12 @@ public final class RewrittenCommand {
             options.add(0, new Option("--set", "protocol=" + String.join(",", protocols)));
         }
         return of(protocols.get(0));
+    }
+
+    /** Replaces the words before the scenario. */
+    public RewrittenCommand after(List<String> words) {
+        command = words;
+        return this;
     }
 
     /** Replaces the operands. */
@@ -152,7 +158,7 @@ public final class RewrittenCommand {
 
     /** Returns the end of a message: what is left out, and last the command. */
     public String advice() {
-        List<String> words = new ArrayList<>(List.of(command));
+        List<String> words = new ArrayList<>(command);
         scenarios.forEach(scenario -> words.add(CommandForm.operand(scenario)));
         for (Option option : options) {
             words.add(option.name);

@@ -71,7 +71,7 @@ class ForwardingTest {
             new Exemption("RunLog.1.(ofPartialRuns|noted) .*", "partial runs and notes are logged, but not recorded"),
             new Exemption(
                     "BaselineSaveOutput.(columns|metrics|saved) .*",
-                    "a baseline has no directory of runs, and no range over fits"),
+                    "a baseline has no analyses, and no range over fits"),
             new Exemption("ProgressListener.2.(poll|pollAt) .*", "exists to turn the position of a poll into a report"),
             new Exemption(
                     "(Simulation|NodeLoop|MergedLoops)\\..*",

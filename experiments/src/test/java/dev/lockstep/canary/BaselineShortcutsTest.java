@@ -31,6 +31,7 @@ class BaselineShortcutsTest {
     private static final String SCENARIO = "{name: one, protocol: canary, nodes: 3, clients: 2, duration: 2s,"
             + " workload: {openLoop: {rate: 50, start: 0s}}, network: {topology: {mesh: {delay: 5ms}}}}";
     private static final String PASSED = "no case is worse";
+    private static final String DELAY = "--set=network.topology.mesh.delay=";
 
     /** Only the latencies of a slower system are worse, so this gate depends on its first metric. */
     private static final String[] GATE = {"--measure=latencyP50Millis", "--measure=availability"};
@@ -250,6 +251,141 @@ class BaselineShortcutsTest {
 
         edit(suite(), text -> text.replace(">0.9", ">0.4"));
         expect(0, "bench", "--suite=" + suite(), "--case=large", "--seeds=1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, --seeds=1", "false, --seeds=1", "true, '--set=nodes=3,4'", "true, --arm=nodes=4"})
+    void anEditedScenarioRuns(boolean isInFile, String option) throws IOException {
+        String baseline = isInFile ? baseline().toString() : "before";
+        String file = writeScenario().toString();
+        expect(0, "baseline", "save", baseline, file, option);
+        assertThat(expect(0, "baseline", "compare", baseline))
+                .startsWith("scenario " + file + " runs")
+                .contains(PASSED);
+
+        edit(scenario(), text -> text.replace("5ms", "6ms"));
+        assertThat(expect(1, "baseline", "compare", baseline)).contains("REGRESSION", "was 5ms and is now 6ms");
+
+        edit(scenario(), text -> text.replace("nodes", "nodez"));
+        assertThat(expect(2, "baseline", "compare", baseline)).contains("my.yaml");
+    }
+
+    @Test
+    void aCopyOfTheProjectRunsItsOwnScenario() throws IOException {
+        saveScenario();
+        Path copy = Files.createDirectory(directory.resolve("checkout"));
+        String baseline = Files.copy(baseline(), copy.resolve("baseline.json")).toString();
+        edit(Files.copy(scenario(), copy.resolve("my.yaml")), text -> text.replace("5ms", "6ms"));
+
+        expect(1, "baseline", "compare", baseline);
+        compare(0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"scenario, true", "scenario, false", "suite, true", "suite, false"})
+    void savedOverridesApplyAgainAndNewOnesAreCompared(String kind, boolean isFileKept) throws Exception {
+        String[] overrides = {DELAY + "7ms", "--duration=3s"};
+        if (kind.equals("suite")) {
+            save(oneCase("one", SCENARIO), overrides);
+        } else {
+            saveScenario(overrides);
+        }
+        if (!isFileKept) {
+            Files.delete(kind.equals("suite") ? suite() : scenario());
+        }
+
+        assertThat(compare(0))
+                .contains("1 of 1 cases have unchanged", isFileKept ? "--set duration=3s" : "stored copy runs");
+        assertThat(compare(1, DELAY + "8ms")).contains("REGRESSION", "was 7ms and is now 8ms");
+        assertThat(compare(0, DELAY + "6ms", "--duration=4s")).contains("was 3s and is now 4s");
+        assertThat(withDefect(Defect.TEN_TIMES_SLOWER, 1)).contains("REGRESSION");
+    }
+
+    @Test
+    void aNamedScenarioOrSuiteIsNotHiddenBySavedOverrides() throws IOException {
+        saveScenario(DELAY + "4ms");
+        assertThat(compare(1, scenario().toString())).contains("was 4ms and is now 5ms");
+
+        save(oneCase("one", SCENARIO), DELAY + "4ms");
+        assertThat(compare(1, "--suite=" + suite())).contains("was 4ms and is now 5ms");
+    }
+
+    @Test
+    void cellsFollowTheRulesOfCases() throws IOException {
+        saveScenario("--set=nodes=3,4,5");
+
+        assertThat(compare(0, "--set=nodes=5,4,3")).contains(PASSED);
+        assertThat(compare(0, "--set=nodes=3,4")).contains("INCOMPLETE", "so not compared: nodes=5");
+        assertThat(compare(0, "--set=nodes=3,4,5,6")).contains("INCOMPLETE", "so not compared: nodes=6");
+        assertThat(compare(1, "--set=nodes=3,4,6")).contains("INCOMPLETE");
+        assertThat(compare(1, "--set=nodes=3,4", DELAY + "6ms")).contains("REGRESSION");
+        assertThat(compare(2, scenario().toString())).contains("nodes=3, nodes=4, nodes=5");
+    }
+
+    @Test
+    void aStoredCopyRejectsWhatItCannotApply() throws IOException {
+        saveScenario("--set=faults=[{crash: {node: 2, at: 1s}}]");
+        Files.delete(scenario());
+
+        assertThat(compare(2, "--duration=4s")).contains("name the scenario");
+        compare(2, "--set=clients=2,3");
+        compare(2, "--arm=clients=3");
+    }
+
+    @Test
+    void javaAndTheCommandCompareWithEachOthersBaselines() throws Exception {
+        Experiment experiment = Experiment.of(Scenario.fromYaml(SCENARIO)).vary("nodes", 3, 4);
+        String file = writeScenario().toString();
+        experiment.saveBaseline(baseline()).assertPassed();
+        assertThat(compare(0, file, "--set=nodes=3,4")).contains("2 of 2 cases have unchanged");
+        assertThat(compare(0)).contains("2 of 2 cases have unchanged");
+        assertThat(compare(1, file, "--set=nodes=3,4", DELAY + "6ms")).contains("WORSE in 2 of 2");
+        assertThat(compare(1, DELAY + "6ms")).contains("WORSE in 2 of 2");
+
+        saveScenario("--set=nodes=3,4");
+        experiment.compareWithBaseline(baseline()).assertPassed();
+        assertThat(experiment
+                        .vary("network.topology.mesh.delay", "6ms")
+                        .compareWithBaseline(baseline())
+                        .hasPassed())
+                .isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, latency.p99<1ms", "false, latency.p99<1ms", "true, latency.p99<1ms over 1s"})
+    void aCrossedThresholdFailsAndKeepsTheFile(boolean isSuite, String threshold) throws IOException {
+        writeSuite(oneCase("one", SCENARIO));
+        String source = isSuite ? "--suite=" + suite() : writeScenario().toString();
+        String met = "--threshold=" + threshold.replace("1ms", "1s");
+        expect(0, "baseline", "save", baseline().toString(), source, "--seeds=1", met);
+        String saved = Files.readString(baseline());
+
+        assertThat(expect(1, "baseline", "save", baseline().toString(), source, "--threshold=" + threshold))
+                .contains("BASELINE NOT SAVED", "CROSSED");
+        assertThat(baseline()).hasContent(saved);
+        assertThat(compare(1, "--threshold=" + threshold)).contains("CROSSED");
+        compare(0, met, "--threshold=30%", DELAY + "6ms");
+        compare(1, met, DELAY + "6ms");
+    }
+
+    private Path scenario() {
+        return directory.resolve("my.yaml");
+    }
+
+    private Path writeScenario() throws IOException {
+        return Files.writeString(scenario(), SCENARIO);
+    }
+
+    private void saveScenario(String... options) throws IOException {
+        expect(
+                0,
+                concat(
+                        options,
+                        "baseline",
+                        "save",
+                        baseline().toString(),
+                        writeScenario().toString(),
+                        "--seeds=1"));
     }
 
     private boolean isRegressionInJava(Defect defect) throws Exception {

@@ -59,6 +59,30 @@ class BaselineGateTest {
     }
 
     @Test
+    void aCrossedThresholdFailsAndLeavesTheFileAsItWas() throws IOException {
+        save(ECHO.threshold("latency.p99<1s"));
+        String saved = Files.readString(file());
+
+        assertFails(SLOWER.threshold("latency.p99<1ms").saveBaseline(file()), "BASELINE NOT SAVED", "CROSSED");
+        assertThat(Files.readString(file())).isEqualTo(saved);
+        assertFails(compare(ECHO.threshold("latency.p99<1ms")), "A THRESHOLD WAS CROSSED");
+        compare(ECHO.threshold("latency.p99<1s")).assertPassed();
+    }
+
+    @Test
+    void saveToStoresTheRunsAndNeverReusesThem() {
+        save(ECHO.saveTo(directory.resolve("before")));
+        compare(ECHO.saveTo(directory.resolve("after"))).assertPassed();
+
+        assertThat(directory.resolve("after/runs.csv")).hasSameTextualContentAs(directory.resolve("before/runs.csv"));
+        Experiment again = ECHO.saveTo(directory.resolve("after"));
+        assertThatIllegalArgumentException().isThrownBy(() -> compare(again)).withMessageContaining("saveTo");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> compare(again.resume()))
+                .withMessageContaining("resume");
+    }
+
+    @Test
     void aFailureIsOneLineOnStandardError() {
         save(ECHO);
         PrintStream original = System.err;

@@ -62,8 +62,8 @@ public final class BaselineRecorder implements SweepSink {
 
     /** Returns a baseline with a case for each cell of a grid, as {@link GridBaseline} names them. */
     @Internal
-    public Baseline gridBaseline() {
-        return baseline(null, cell -> GridBaseline.caseName(plan, cell));
+    public Baseline gridBaseline(@Nullable Costs costs) {
+        return baseline(costs, cell -> GridBaseline.caseName(plan, cell));
     }
 
     private Baseline baseline(@Nullable Costs costs, Function<Cell, String> caseNames) {

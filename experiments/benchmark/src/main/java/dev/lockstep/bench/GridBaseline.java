@@ -7,6 +7,7 @@ import dev.lockstep.sweep.SweepPlan;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Matches the cells of a grid with the cases of a baseline by name, so that their order does not matter. */
@@ -62,6 +63,21 @@ public final class GridBaseline {
         }
         edited.values().removeIf(List::isEmpty);
         return new SuiteChanges(Map.of(), edited, added(), removed(), List.of());
+    }
+
+    /** Returns what the baseline must have for a comparison, and what it has instead, if it is unusable. */
+    public Optional<String> unmetRequirement() {
+        Baseline shared = shared();
+        if (shared.cases().isEmpty()) {
+            return Optional.of("the experiment's cases " + added() + ", but has " + removed());
+        }
+        if (!shared.realCases().isEmpty()) {
+            return Optional.of("simulated runs, but has real runs of " + shared.realCases());
+        }
+        return shared.cases().stream()
+                .filter(one -> !one.runs().stream().allMatch(BaselineRun::held))
+                .map(one -> "runs that passed, but a check failed in " + one.name())
+                .findFirst();
     }
 
     /** Returns a comparison of the shared cases. */

@@ -8,17 +8,21 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.store.AtomicFiles;
 import dev.lockstep.store.ProjectPaths;
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The document that stores a baseline: its fields, and the suite file from which it was saved.
- *
- * @param suite null for the standard suite, and for baselines from Java or of format 5 or lower
+ * The document that stores a baseline: its fields, and the suite file or scenario from which it was saved. It has neither for the
+ * standard suite, and for baselines from Java or of format 5 or lower.
  */
 @Internal
-public record SavedBaseline(Baseline baseline, @Nullable SuiteOrigin suite) {
+public record SavedBaseline(
+        Baseline baseline,
+        @Nullable SuiteOrigin suite,
+        @Nullable ScenarioOrigin scenario) {
 
     private static final String SUITE = "suite";
+    private static final String SCENARIO = "scenario";
 
     /** Like {@link Baseline#read(Path)}. */
     public static SavedBaseline read(Path file) {
@@ -28,25 +32,41 @@ public record SavedBaseline(Baseline baseline, @Nullable SuiteOrigin suite) {
     /** Like {@link Baseline#read(String, JsonNode)}. */
     public static SavedBaseline read(String place, JsonNode tree) {
         JsonNode fields = tree.deepCopy();
-        JsonNode origin = fields instanceof ObjectNode object ? object.remove(SUITE) : null;
-        Baseline baseline = Baseline.FORMAT.bind(place, fields, Baseline.class);
+        if (fields instanceof ObjectNode object) {
+            object.remove(List.of(SUITE, SCENARIO));
+        }
+        return new SavedBaseline(
+                Baseline.FORMAT.bind(place, fields, Baseline.class),
+                origin(place, tree, SUITE, SuiteOrigin.class),
+                origin(place, tree, SCENARIO, ScenarioOrigin.class));
+    }
+
+    private static <T extends Record> @Nullable T origin(String place, JsonNode tree, String field, Class<T> type) {
         try {
-            return new SavedBaseline(
-                    baseline, origin == null ? null : LockstepMapper.json().bind(origin, SuiteOrigin.class));
+            return tree.has(field) ? LockstepMapper.json().bind(tree.path(field), type) : null;
         } catch (InvalidInputException e) {
-            throw new InvalidInputException(place + " has a corrupted " + SUITE + ": " + e.getMessage(), e);
+            throw new InvalidInputException(place + " has a corrupted " + field + ": " + e.getMessage(), e);
         }
     }
 
     /** Writes the document to a file atomically. */
     public void write(Path file) {
-        ObjectNode tree = new SavedBaseline(baseline, suite == null ? null : suite.relativeTo(file)).toJson();
-        AtomicFiles.write(file, ProjectPaths.json(tree, file.resolveSibling("")));
+        SavedBaseline movable = new SavedBaseline(
+                baseline,
+                suite == null ? null : suite.relativeTo(file),
+                scenario == null ? null : scenario.relativeTo(file));
+        AtomicFiles.write(file, ProjectPaths.json(movable.toJson(), file.resolveSibling("")));
     }
 
     /** Returns the document for the run database. */
     public ObjectNode toJson() {
         ObjectNode tree = (ObjectNode) LockstepMapper.json().toTree(baseline);
-        return suite == null ? tree : tree.set(SUITE, LockstepMapper.json().toTree(suite));
+        if (suite != null) {
+            tree.set(SUITE, LockstepMapper.json().toTree(suite));
+        }
+        if (scenario != null) {
+            tree.set(SCENARIO, LockstepMapper.json().toTree(scenario));
+        }
+        return tree;
     }
 }

@@ -20,7 +20,7 @@ class SuiteOriginTest {
 
     @Test
     void aBaselineInsideTheProjectPrefersTheSuiteThatMovesWithIt() {
-        assertThat(origin("../" + IN_PROJECT).places(project.resolve("baselines/a.json")))
+        assertThat(origin("../" + IN_PROJECT).location().places(project.resolve("baselines/a.json")))
                 .containsExactly(project.resolve(IN_PROJECT), HERE);
     }
 
@@ -28,9 +28,9 @@ class SuiteOriginTest {
     void aBaselineOutsideTheProjectPrefersTheCurrentCheckout() {
         Path other = project.resolve("main").resolve(IN_PROJECT);
 
-        assertThat(origin("main/" + IN_PROJECT).places(project.resolve("a.json")))
+        assertThat(origin("main/" + IN_PROJECT).location().places(project.resolve("a.json")))
                 .containsExactly(HERE, other);
-        assertThat(origin(other.toString()).places(null)).containsExactly(HERE, other);
+        assertThat(origin(other.toString()).location().places(null)).containsExactly(HERE, other);
     }
 
     @Test
@@ -47,6 +47,6 @@ class SuiteOriginTest {
     }
 
     private static SuiteOrigin origin(String file) {
-        return new SuiteOrigin(file, IN_PROJECT, List.of(), List.of(), List.of());
+        return new SuiteOrigin(file, IN_PROJECT, List.of(), List.of(), List.of(), List.of());
     }
 }

@@ -4,7 +4,10 @@ import dev.lockstep.bench.Baseline;
 import dev.lockstep.bench.BaselineCase;
 import dev.lockstep.bench.BaselineRecorder;
 import dev.lockstep.node.Internal;
+import dev.lockstep.page.Tone;
+import dev.lockstep.page.Verdict;
 import dev.lockstep.runlog.RunLog;
+import dev.lockstep.sweep.SweepExecution;
 import dev.lockstep.sweep.SweepPlan;
 import dev.lockstep.sweep.SweepResult;
 import dev.lockstep.sweep.SweepRun;
@@ -14,7 +17,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 
 /**
- * The output of a sweep whose runs are also saved as a baseline, unless it is interrupted.
+ * The output of a sweep whose runs are also saved as a baseline, unless it is interrupted or does not meet its thresholds.
  *
  * @param place the file or name of the baseline
  * @param save returns the baseline that it saved, or adds to the summary why it saved none
@@ -26,6 +29,31 @@ public record BaselineSaveOutput(
         String place,
         BiFunction<SweepResult, Summary, Optional<Baseline>> save)
         implements SweepOutput {
+
+    /**
+     * Returns the output of a grid, which is saved only if all its checks passed.
+     *
+     * @param measures the metrics to show; empty for the defaults
+     * @param save saves the runs of the recorder, and returns that baseline
+     */
+    public static BaselineSaveOutput ofGrid(
+            SweepExecution execution,
+            List<String> measures,
+            String place,
+            BiFunction<BaselineRecorder, Summary, Baseline> save) {
+        BaselineRecorder recorder = new BaselineRecorder(execution.plan());
+        return new BaselineSaveOutput(new GridOutput(execution, measures), recorder, place, (result, summary) -> {
+            if (!result.checks().allPassed()) {
+                summary.verdict(notSaved("not all checks passed", place));
+                return Optional.empty();
+            }
+            return Optional.of(save.apply(recorder, summary));
+        });
+    }
+
+    private static Verdict notSaved(String cause, String place) {
+        return new Verdict(Tone.BAD, "BASELINE NOT SAVED, because " + cause + ": " + place);
+    }
 
     @Override
     public void completed(SweepRun run) {
@@ -41,7 +69,12 @@ public record BaselineSaveOutput(
     @Override
     public Outcome outcome(SweepResult result, double wallSeconds, RunLog log) {
         Outcome outcome = shown.outcome(result, wallSeconds, log);
-        if (result.isComplete()) {
+        // a run in which a check failed is not evaluated, so it cannot meet a threshold
+        boolean meetsThresholds =
+                log.thresholds().outcomes().stream().allMatch(threshold -> threshold.isKept() && result.failed() == 0);
+        if (result.isComplete() && !meetsThresholds) {
+            outcome.summary().verdict(notSaved("not all thresholds were met", place));
+        } else if (result.isComplete()) {
             save.apply(result, outcome.summary())
                     .ifPresent(saved -> outcome.summary()
                             .answer(List.of(BaselineReport.gateLine(

@@ -28,7 +28,7 @@ public interface SweepOutput extends SweepSink {
      */
     Outcome outcome(SweepResult result, double wallSeconds, RunLog log);
 
-    /** Returns the thresholds of the run that completed last, if they are the output's own instead of the sweep's. */
+    /** Returns the thresholds of the run that completed last, if the output has its own in addition to the sweep's. */
     default Optional<List<RunThreshold>> thresholdsOf(SweepRun run) {
         return Optional.empty();
     }

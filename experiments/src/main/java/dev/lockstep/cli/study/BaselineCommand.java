@@ -8,11 +8,13 @@ import picocli.CommandLine.ParameterException;
 /** Implements {@code lockstep baseline}. */
 @Command(
         name = "baseline",
-        description = "Save the results of a benchmark suite and detect regressions against them.%n",
+        description = "Save the results of a scenario or a benchmark suite, and detect regressions against them.%n",
         synopsisSubcommandLabel = "(save | compare | list)",
         footer = {
             "",
-            "Example:",
+            "Examples:",
+            "  lockstep baseline save before.json my.yaml --set nodes=4,7",
+            "  lockstep baseline compare before.json --set disk.fsync=20ms",
             "  lockstep baseline save before --protocol raft --repeat 5",
             "  lockstep baseline compare before --tolerance 5%%"
         })

@@ -36,6 +36,7 @@ final class BenchOutput implements SweepOutput {
     private final Map<String, Spawning> spawning;
     private final BiFunction<String, List<String>, List<String>> rerunArguments;
     private final @Nullable Path csv;
+    private final List<String> measures;
     private final BenchGrades grades;
     private final BenchAdvice advice;
     private final LongRuns longRuns = new LongRuns();
@@ -46,18 +47,21 @@ final class BenchOutput implements SweepOutput {
      * @param spawning the cluster startup costs, by case name
      * @param rerunArguments builds the arguments that rerun a case with overrides; see {@link SuiteSelection#rerunArguments}
      * @param csv the CSV file for the metrics, or null
+     * @param measures the metrics to show for each case
      */
     BenchOutput(
             BenchSuite suite,
             SweepExecution execution,
             Map<String, Spawning> spawning,
             BiFunction<String, List<String>, List<String>> rerunArguments,
-            @Nullable Path csv) {
+            @Nullable Path csv,
+            List<String> measures) {
         this.suite = suite;
         this.execution = execution;
         this.spawning = spawning;
         this.rerunArguments = rerunArguments;
         this.csv = csv;
+        this.measures = measures;
         this.grades = new BenchGrades(suite, spawning);
         this.advice = new BenchAdvice(suite, grades);
     }
@@ -83,6 +87,7 @@ final class BenchOutput implements SweepOutput {
     public Outcome outcome(SweepResult result, double wallSeconds, RunLog log) {
         BenchReport report = report(result);
         Outcome outcome = report.outcome(SweepLines.costFacts("bench", result, execution, wallSeconds));
+        report.addMetrics(outcome, measures, log);
         if (csv != null) {
             AtomicFiles.write(csv, report.toCsv());
             outcome.summary().commands(List.of("metrics      " + csv));

@@ -31,7 +31,7 @@ final class GrowthOptions {
 
     private static final List<String> OWN = List.of("--growth", "--condition", "--links", "--budget");
     private static final List<String> SHARED =
-            List.of("--protocol", "--quick", "--set", "--json", "--report", "--summary", "--verbose");
+            List.of("--protocol", "--quick", "--set", "--duration", "--json", "--report", "--summary", "--verbose");
 
     /** The conditions of {@code --quick}, which together vary every dimension. */
     private static final List<Condition> QUICK =

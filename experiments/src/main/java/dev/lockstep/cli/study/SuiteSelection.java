@@ -1,22 +1,28 @@
 package dev.lockstep.cli.study;
 
+import com.google.common.base.Suppliers;
 import dev.lockstep.bench.BenchSuite;
+import dev.lockstep.bench.FileOrigin;
 import dev.lockstep.bench.SuiteOrigin;
-import dev.lockstep.cli.Workers;
+import dev.lockstep.cli.ExperimentOptions;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.sweep.SweepExecution;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The options that select the cases and seeds of a benchmark suite. */
+/** The options that select the cases of a benchmark suite. */
 final class SuiteSelection {
 
-    private static final String DEFAULT_SEEDS = "1..3";
+    /** The names of these options. */
+    static final List<String> OPTIONS =
+            List.of("--suite", "--category", "--protocol", "--case", "--quick", "--targets");
+
+    static final String DEFAULT_SEEDS = "1..3";
     private static final String QUICK_SEEDS = "1..2";
 
     @Option(
@@ -52,14 +58,8 @@ final class SuiteSelection {
                     + " {target: [outageMaxSeconds<1s]}'.")
     private @Nullable String targets;
 
-    @Option(
-            names = {"--seeds", "--seed"},
-            paramLabel = "SEEDS",
-            description = "Seeds per case, such as 1..10. Long-running cases use only the first. Default: 1..3.")
-    private @Nullable String seeds;
-
-    @Mixin
-    private Workers workers = new Workers();
+    /** Read once, because the file may be a stream. */
+    private final Supplier<BenchSuite> selected = Suppliers.memoize(this::select)::get;
 
     /** Returns the name of the suite. */
     String name() {
@@ -74,8 +74,12 @@ final class SuiteSelection {
         return List.copyOf(protocols);
     }
 
-    /** Returns the suite, reduced to the selected cases. */
-    BenchSuite suite() {
+    /** Returns the suite, reduced to the selected cases, with assignments applied to each. */
+    BenchSuite suite(List<String> assignments) {
+        return selected.get().with(assignments);
+    }
+
+    private BenchSuite select() {
         BenchSuite all = file == null ? BenchSuite.standard() : BenchSuite.read(file);
         BenchSuite chosen = (targets == null ? all : all.withTargets(targets))
                 .ofCategories(categories)
@@ -85,12 +89,16 @@ final class SuiteSelection {
     }
 
     /** Returns what a baseline needs to read the suite again, if it is a file. */
-    Optional<SuiteOrigin> origin() {
-        return file == null ? Optional.empty() : SuiteOrigin.of(Path.of(file), categories, protocols, names);
+    Optional<SuiteOrigin> origin(List<String> assignments) {
+        return file == null
+                ? Optional.empty()
+                : FileOrigin.of(Path.of(file))
+                        .map(place -> new SuiteOrigin(
+                                place.file(), place.inProject(), categories, protocols, names, assignments));
     }
 
-    /** Returns the arguments that rerun one case of this suite with the given overrides. */
-    List<String> rerunArguments(String name, List<String> assignments) {
+    /** Returns the arguments that rerun one case of this suite with the command's overrides, and then with further ones. */
+    List<String> rerunArguments(String name, ExperimentOptions inputs, List<String> assignments) {
         List<String> words = new ArrayList<>(List.of("bench", "--case", name));
         if (file != null) {
             words.addAll(List.of("--suite", file));
@@ -98,13 +106,14 @@ final class SuiteSelection {
         if (targets != null) {
             words.addAll(List.of("--targets", targets));
         }
+        words.addAll(inputs.assignmentOptions());
         assignments.forEach(assignment -> words.addAll(List.of("--set", assignment)));
         return words;
     }
 
     /** Prepares the runs of the suite with the selected seeds. */
-    SweepExecution execution(BenchSuite suite) {
+    SweepExecution execution(BenchSuite suite, ExperimentOptions inputs) {
         String defaultSeeds = quick ? QUICK_SEEDS : DEFAULT_SEEDS;
-        return suite.arms().prepare(Seeds.parse(seeds == null ? defaultSeeds : seeds), workers.count());
+        return suite.arms().prepare(Seeds.parse(inputs.seeds().orElse(defaultSeeds)), inputs.workers());
     }
 }

@@ -55,6 +55,40 @@ class BaselineCommandTest {
     }
 
     @Test
+    void aProtocolsGridIsSavedAndComparedWithItsRunsExportsAndReports() throws IOException {
+        String file = folder.resolve("before.json").toString();
+        for (List<String> command : List.of(
+                List.of("save", file, "echo", "--set=nodes=3,5", "--duration=2s", "--seeds=1"),
+                List.of("compare", file))) {
+            Path out = folder.resolve(command.get(0));
+            Path timeline = folder.resolve(command.get(0) + ".csv");
+            Path report = folder.resolve(command.get(0) + ".md");
+            List<String> words = new ArrayList<>(List.of("baseline"));
+            words.addAll(command);
+            words.addAll(List.of("--out=" + out, "--export=timeline=" + timeline, "--report=" + report));
+
+            Output output = execute(words.toArray(String[]::new));
+            assertThat(output.exitCode).as(output.err).isZero();
+            assertThat(Files.readAllLines(out.resolve("runs.csv"))).hasSize(1 + 2);
+            assertThat(Files.readAllLines(timeline)).hasSize(1 + 2 * 2);
+            assertThat(Files.readString(report)).contains("gates on");
+        }
+    }
+
+    @Test
+    void aScenarioInJsonIsAnInputAndTakesNoOptionsOfSuites() throws IOException {
+        String json = Files.writeString(folder.resolve("my.json"), "{\"protocol\": \"echo\", \"duration\": \"2s\"}")
+                .toString();
+
+        assertThat(execute("baseline", "save", "first", json, "--seeds=1").exitCode)
+                .isZero();
+        assertMistake("must not replace", "baseline", "save", json, json);
+        assertMistake("--case cannot be combined with SCENARIO", "baseline", "save", "first", json, "--case=a");
+        assertMistake(
+                "--suite cannot be combined with SCENARIO", "baseline", "compare", "first", json, "--suite", suite);
+    }
+
+    @Test
     void aBaselineIsComparedExactlyAndARegressionHasAnExitCode() throws IOException {
         Path file = folder.resolve("baseline.json");
         Output saved = execute("baseline", "save", file.toString(), "--suite", suite);

@@ -64,6 +64,42 @@ class BenchCommandTest {
     }
 
     @Test
+    void aMeasuredMetricIsShownForEachCaseAndAbsentWhereItsProtocolLacksIt() throws IOException {
+        Files.writeString(Path.of(suite), SUITE.replaceFirst("echo, nodes", "raft, nodes"));
+
+        assertThat(execute("bench", "--suite", suite, "--seeds=1", "--measure=elections", "--summary").out)
+                .containsPattern("(?m)^ *quick-echo +\\d")
+                .containsPattern("(?m)^ *impossible +[–-] *$");
+    }
+
+    @Test
+    void theRunsOfAnotherDurationAreSavedAndExported() throws IOException {
+        Path timeline = folder.resolve("timeline.csv");
+        Path out = folder.resolve("out");
+        execute(
+                "bench",
+                "--suite",
+                suite,
+                "--seeds=1",
+                "--duration=5s",
+                "--out=" + out,
+                "--export=timeline=" + timeline);
+
+        assertThat(Files.readAllLines(out.resolve("runs.csv"))).hasSize(1 + 2);
+        assertThat(Files.readAllLines(timeline)).hasSize(1 + 2 * 5);
+    }
+
+    @Test
+    void aListRejectsTheOptionsOfRuns() {
+        for (String option :
+                List.of("--measure=throughput", "--out=" + folder.resolve("out"), "--export=timeline=t.csv")) {
+            for (String mode : List.of("--list", "--growth")) {
+                assertThat(execute("bench", mode, option).err).contains("cannot be combined with " + mode);
+            }
+        }
+    }
+
+    @Test
     void theTableFitsIntoATerminalOf100Columns() {
         assertThat(execute("bench", "--suite", suite, "--quick", "--summary")
                         .out

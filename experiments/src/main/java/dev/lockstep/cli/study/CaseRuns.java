@@ -1,0 +1,70 @@
+package dev.lockstep.cli.study;
+
+import dev.lockstep.cli.CommandSession;
+import dev.lockstep.cli.ExitCode;
+import dev.lockstep.cli.ExperimentOptions;
+import dev.lockstep.cli.Exports;
+import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.metric.MetricConstants;
+import dev.lockstep.report.SweepOutput;
+import dev.lockstep.runner.SweepTask;
+import dev.lockstep.sweep.SweepExecution;
+import dev.lockstep.sweep.SweepFolder;
+import dev.lockstep.sweep.SweepPlan;
+import dev.lockstep.threshold.Thresholds;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Runs the cases of a suite or a baseline, with the command's thresholds, {@code --out} and {@code --export}. */
+final class CaseRuns {
+
+    private final SweepExecution execution;
+    private final ExperimentOptions inputs;
+    private final CommandSession session;
+    private final Thresholds thresholds;
+    private final Exports exports;
+
+    /**
+     * Validates the options, and claims the output directory.
+     *
+     * @throws InvalidInputException if one cannot apply to these cases
+     */
+    CaseRuns(SweepExecution execution, List<String> bounds, ExperimentOptions inputs, CommandSession session) {
+        this.execution = execution;
+        this.inputs = inputs;
+        this.session = session;
+        this.thresholds = Thresholds.parse(bounds, execution.plan().metrics());
+        if (execution.plan().choice().experiment() != null) {
+            throw new InvalidInputException(
+                    "--set must not have a parameter of the experiment, because a baseline stores only scenarios");
+        }
+        if (!execution.isSimulatedLocally()) {
+            inputs.export().rejectWith("a suite that has real cases; select others with --case");
+            if (thresholds.hasWindows()) {
+                throw new InvalidInputException(
+                        "with real cases, a threshold must not have 'over'; 'lockstep real' evaluates windows");
+            }
+        }
+        if (execution.plan().alone() > 0) {
+            inputs.export().rejectWith("long-running cases, whose heap it would enlarge; skip them with --quick");
+        }
+        Path out = inputs.out();
+        this.exports = inputs.export().parse(session, out, List.of());
+        if (out != null) {
+            session.claimOutput(out);
+            SweepFolder.requireFree(out);
+        }
+    }
+
+    /** Runs the cases, records them under a name, and returns the exit code. */
+    int run(SweepOutput output, String name) {
+        SweepPlan plan = execution.plan();
+        SweepTask task = new SweepTask(execution, output)
+                .named(name)
+                .evaluating(thresholds)
+                .savingTo(inputs.out(), false);
+        List<String> measures =
+                MetricConstants.select(inputs.measures(), plan::metrics).names();
+        return ExitCode.of(SweepExport.run(task, plan, exports, measures, execution.workers(), session), session);
+    }
+}
