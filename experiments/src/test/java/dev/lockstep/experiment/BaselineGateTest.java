@@ -65,7 +65,7 @@ class BaselineGateTest {
 
         assertFails(SLOWER.threshold("latency.p99<1ms").saveBaseline(file()), "BASELINE NOT SAVED", "CROSSED");
         assertThat(Files.readString(file())).isEqualTo(saved);
-        assertFails(compare(ECHO.threshold("latency.p99<1ms")), "A THRESHOLD WAS CROSSED");
+        assertFails(compare(ECHO.threshold("latency.p99<1ms")), "A THRESHOLD WAS CROSSED", "latency.p99<1ms");
         compare(ECHO.threshold("latency.p99<1s")).assertPassed();
     }
 

@@ -62,7 +62,7 @@ final class Smaller {
                     " --over options.replication.maxBatchEntries=1..16 --over options.replication.pipelineEntries=1..16 --seeds 1..2 --set duration=6s"),
             new Change("bench --quick", "$", " --case raft-formation --seeds 1"),
             new Change("bench --growth", "$", " --condition calm --set nodes=2 --set duration=2s"),
-            new Change("baseline save", "$", " --case raft-formation --seeds 1..2"),
+            new Change("baseline save", "--duration \\d+s", "--duration 2s --seeds 1..2"),
             new Change("real", "20s", "2s --warm-up 200ms"),
             new Change("calibrate", "$", " --stage 200ms"),
             new Change(

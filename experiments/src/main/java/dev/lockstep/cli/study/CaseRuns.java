@@ -33,21 +33,22 @@ final class CaseRuns {
         this.execution = execution;
         this.inputs = inputs;
         this.session = session;
-        this.thresholds = Thresholds.parse(bounds, execution.plan().metrics());
         if (execution.plan().choice().experiment() != null) {
             throw new InvalidInputException(
                     "--set must not have a parameter of the experiment, because a baseline stores only scenarios");
         }
         if (!execution.isSimulatedLocally()) {
             inputs.export().rejectWith("a suite that has real cases; select others with --case");
-            if (thresholds.hasWindows()) {
+            // the command that repeats the worst run would simulate it
+            if (!bounds.isEmpty()) {
                 throw new InvalidInputException(
-                        "with real cases, a threshold must not have 'over'; 'lockstep real' evaluates windows");
+                        "--threshold cannot be combined with real cases: give their thresholds in the suite, or to bench with --targets");
             }
         }
         if (execution.plan().alone() > 0) {
             inputs.export().rejectWith("long-running cases, whose heap it would enlarge; skip them with --quick");
         }
+        this.thresholds = Thresholds.parse(bounds, execution.plan().metrics());
         Path out = inputs.out();
         this.exports = inputs.export().parse(session, out, List.of());
         if (out != null) {

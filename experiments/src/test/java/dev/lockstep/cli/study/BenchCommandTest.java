@@ -90,6 +90,15 @@ class BenchCommandTest {
     }
 
     @Test
+    void realCasesRejectTheOptionsThatNeedASimulation() throws IOException {
+        Files.writeString(Path.of(suite), SUITE.replace("category: stress", "category: stress\n    real: true"));
+
+        for (String option : List.of("--threshold=latency.p99<1s", "--export=timeline=" + folder.resolve("t.csv"))) {
+            assertThat(execute("bench", "--suite", suite, option).err).contains("real cases");
+        }
+    }
+
+    @Test
     void aListRejectsTheOptionsOfRuns() {
         for (String option :
                 List.of("--measure=throughput", "--out=" + folder.resolve("out"), "--export=timeline=t.csv")) {
