@@ -174,7 +174,9 @@ public final class ExperimentOptions {
 
     /** Like {@link #setup()}, with the values of {@code compare --variant}. */
     public Setup setup(List<Variant> variants) {
-        Setup cells = new TypedGrid(entry(), scenarios(), split.get(), arms(), variants).setup();
+        TypedGrid grid = new TypedGrid(entry(), scenarios(), split.get(), arms(), variants);
+        // compare has always let the list win
+        Setup cells = (verb == Verb.COMPARE ? grid : grid.requireSingleValuesKept()).setup();
         MetricSelection selection = MetricConstants.select(
                 measures(), () -> cells.cells(Seeds.range(1, 1)).plan().metrics());
         return cells.withOptions(seeds().map(Seeds::parse).orElse(null), selection, thresholds(), workers(), out());
@@ -187,6 +189,7 @@ public final class ExperimentOptions {
     public Setup cellsOfBaseline(CatalogEntry base, List<String> overrides, List<String> changes) {
         Assignments values = Assignments.asValuesOrLists(overrides, all -> ScenarioSource.changed(base, all));
         return new TypedGrid(base, List.of(ScenarioSource.tree(base).protocolName()), values, changes, List.of())
+                .requireSingleValuesKept()
                 .setup()
                 .withOptions(null, MetricSelection.NONE, List.of(), workers(), null);
     }

@@ -5,6 +5,7 @@ import dev.lockstep.experiment.Setup;
 import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.scenario.syntax.FieldAssignment;
+import dev.lockstep.scenario.syntax.ShortFields;
 import dev.lockstep.sweep.Arms;
 import dev.lockstep.sweep.Axis;
 import dev.lockstep.sweep.Variant;
@@ -28,7 +29,7 @@ record TypedGrid(
         List<Variant> variants) {
 
     Setup setup() {
-        if (scenarios.size() > 1 || !changes.isEmpty()) {
+        if (hasArms()) {
             return comparison();
         }
         ScenarioTree tree = ScenarioSource.tree(first);
@@ -42,6 +43,40 @@ record TypedGrid(
             setup = setup.varying(assignments.axis(assignment));
         }
         return setup;
+    }
+
+    /** Among arms, the lists apply last. So a list would silently replace a single value that follows it in the same field. */
+    TypedGrid requireSingleValuesKept() {
+        if (!hasArms()) {
+            return this;
+        }
+        List<String> all = assignments.all();
+        for (String list : assignments.lists()) {
+            List<String> varied = fullPath(assignments.inFirstCell(list));
+            for (String later : all.subList(all.indexOf(list), all.size())) {
+                if (!assignments.lists().contains(later) && overlap(varied, fullPath(later))) {
+                    throw new InvalidInputException(
+                            "--set " + later + " must not follow " + list + ", which would replace its value");
+                }
+            }
+        }
+        return this;
+    }
+
+    private List<String> fullPath(String assignment) {
+        return ShortFields.expand(
+                        FieldAssignment.parse(assignment),
+                        ScenarioSource.tree(first).toJson())
+                .path();
+    }
+
+    private static boolean overlap(List<String> one, List<String> other) {
+        int shared = Math.min(one.size(), other.size());
+        return one.subList(0, shared).equals(other.subList(0, shared));
+    }
+
+    private boolean hasArms() {
+        return scenarios.size() > 1 || !changes.isEmpty();
     }
 
     private Setup comparison() {

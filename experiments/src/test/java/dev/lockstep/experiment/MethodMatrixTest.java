@@ -83,7 +83,10 @@ class MethodMatrixTest {
             assertThat(report).content().contains("matrix", "|");
         }));
         samples.put(
-                Setting.CONTROL, printing("control", e -> e.vary("nodes", 3, 7).control("nodes", 3)));
+                Setting.CONTROL,
+                printing(
+                        "(?i)differences from the control|against nodes=3|than (at )?nodes=3",
+                        e -> e.vary("nodes", 3, 7).control("nodes", 3)));
         samples.put(
                 Setting.RANGE,
                 printing(

@@ -61,6 +61,15 @@ class RunGridTest {
     }
 
     @Test
+    void aValueThatAListWouldReplaceAmongArmsIsRejected() {
+        Output output =
+                lockstep("run", "--arm=nodes=3", "--set=workload.rate=10,30", "--set=workload.openLoop.rate=50");
+
+        assertThat(output.exitCode).isEqualTo(2);
+        assertThat(output.text).contains("--set workload.openLoop.rate=50 must not follow workload.rate=10,30");
+    }
+
+    @Test
     void aPictureOfSeveralCellsIsRefusedWithTheCommandForTheFirst() {
         Output output = lockstep("run", "--set=nodes=3,5", "--picture=" + directory.resolve("run.html"));
 
