@@ -43,7 +43,7 @@ import picocli.CommandLine.Model.OptionSpec;
 class InputMatrixTest {
 
     private static final String SCENARIO =
-            "{name: matrix, protocol: raft, nodes: 3, duration: 2s, workload: {openLoop: {rate: 20}}}";
+            "{name: matrix, protocol: raft, nodes: 3, duration: 2s, workload: {rate: 20}, costs: {receiveMessage: 2ms}}";
     private static final String FILE = "DIR/s.yaml";
 
     /** The options that only {@code sweep} has, whose own tests show their effects. */
@@ -119,7 +119,7 @@ class InputMatrixTest {
                 Setting.MEASURE,
                 new Sample(
                         "--measure latency.max",
-                        s -> assertThat(s.text).containsPattern("(?i)max(imum)? latency|latencyMax")));
+                        s -> assertThat(s.text).containsPattern("max latency \\(ms\\)|latencyMaxMillis +\\d")));
         samples.put(
                 Setting.THRESHOLD,
                 new Sample(
@@ -153,7 +153,7 @@ class InputMatrixTest {
             case REAL -> "real " + scenario + " --warm-up 1ms --no-sampling --no-leak-check";
             case SWEEP -> "sweep " + scenario + seeds;
             case COMPARE -> "compare " + scenario + seeds + (setting == Setting.ARM ? "" : " --arm network.loss=0.01");
-            case CAPACITY -> "saturate " + scenario + seeds + " --most 40 --precision 50%";
+            case CAPACITY -> "saturate " + scenario + seeds + " --most 2000 --precision 50%";
             case TUNE -> "tune " + scenario + seeds + " --minimize messages --over shuffleTies=false,true --samples 0";
             case DIAGNOSE -> "diagnose " + scenario + seeds;
             case BASELINE -> "baseline save DIR/baseline.json " + scenario + seeds;

@@ -32,15 +32,18 @@ import org.junit.jupiter.params.provider.MethodSource;
 class MethodMatrixTest {
 
     private static final Scenario SCENARIO = ScenarioTree.parse(
-                    "{name: matrix, protocol: raft, nodes: 3, duration: 2s, workload: {openLoop: {rate: 20}}}")
+                    "{name: matrix, protocol: raft, nodes: 3, duration: 2s, workload: {rate: 20}, costs: {receiveMessage: 2ms}}")
             .bind();
 
     private static final List<Verb> VERBS =
-            List.of(Verb.SWEEP, Verb.REAL, Verb.CAPACITY, Verb.TUNE, Verb.DIAGNOSE, Verb.BASELINE);
+            List.of(Verb.RUN, Verb.REAL, Verb.CAPACITY, Verb.TUNE, Verb.DIAGNOSE, Verb.BASELINE);
 
     /** In Java, these are a part of the scenario, a way to run it, or a query of the result. */
     private static final List<Setting> NOT_OF_EXPERIMENT =
             List.of(Setting.PROTOCOL, Setting.DURATION, Setting.REAL_THREADS, Setting.EXPORT);
+
+    /** A heading with a unit. A search that has no value names the metric without one. */
+    private static final String SHOWN_METRIC = "max latency \\(ms\\)";
 
     @TempDir
     private Path directory;
@@ -66,8 +69,7 @@ class MethodMatrixTest {
         samples.put(Setting.LIST, printing("3 or 7 nodes|nodes.* 3.* 7", e -> e.vary("nodes", 3, 7)));
         samples.put(Setting.SET, printing("7 nodes", e -> e.vary("nodes", 7)));
         samples.put(Setting.SEEDS, printing("seeds 41..42", e -> e.seeds(41, 42)));
-        samples.put(
-                Setting.MEASURE, printing("(?i)max(imum)? latency|latencyMax", e -> e.measure(Metrics.LATENCY_MAX)));
+        samples.put(Setting.MEASURE, printing(SHOWN_METRIC, e -> e.measure(Metrics.LATENCY_MAX)));
         samples.put(
                 Setting.THRESHOLD,
                 new Sample(
@@ -84,9 +86,7 @@ class MethodMatrixTest {
         }));
         samples.put(
                 Setting.CONTROL,
-                printing(
-                        "(?i)differences from the control|against nodes=3|than (at )?nodes=3",
-                        e -> e.vary("nodes", 3, 7).control("nodes", 3)));
+                printing("difference from nodes=3", e -> e.vary("nodes", 3, 7).control("nodes", 3)));
         samples.put(
                 Setting.RANGE,
                 printing(
@@ -100,8 +100,11 @@ class MethodMatrixTest {
         samples.put(
                 Setting.CONSTRAINT,
                 printing("3 or 7 nodes", e -> e.vary("nodes", 3, 7, 9).constraint("nodes < 8")));
-        samples.put(Setting.UNTIL, printing("precision", e -> e.seeds(1, 40).until("latency.p50 +-50%")));
-        samples.put(Setting.RESUME, printing("resumed", e -> {
+        samples.put(
+                Setting.UNTIL,
+                printing("until latency.p50 .*reached", e -> e.seeds(1, 40).until("latency.p50 +-50%")));
+        // without resume, the used directory would be rejected
+        samples.put(Setting.RESUME, printing("2 of 2 runs", e -> {
             e.saveTo(out).run();
             return e.saveTo(out).resume();
         }));
@@ -111,7 +114,7 @@ class MethodMatrixTest {
     private StudyResult<?> run(Verb verb, Experiment experiment) {
         return switch (verb) {
             case REAL -> experiment.runOnThreads(RealThreads.defaults().withWarmUp(Duration.ofMillis(1)));
-            case CAPACITY -> experiment.capacity(0.5, 40);
+            case CAPACITY -> experiment.capacity(0.5, 2_000);
             case TUNE -> tune(experiment.tuning().over("shuffleTies", List.of(false, true)));
             case DIAGNOSE -> experiment.diagnose();
             case BASELINE -> experiment.saveBaseline(directory.resolve("baseline.json"));

@@ -80,7 +80,8 @@ public enum Verb {
     }
 
     private @Nullable Instead unlessSweep() {
-        return this == SWEEP ? null : use(SWEEP, "cannot apply it");
+        // in Java, run is the sweep
+        return this == SWEEP || this == RUN ? null : use(SWEEP, "cannot apply it");
     }
 
     private static Instead use(Verb verb, String reason) {

@@ -63,10 +63,10 @@ class RunGridTest {
     @Test
     void aValueThatAListWouldReplaceAmongArmsIsRejected() {
         Output output =
-                lockstep("run", "--arm=nodes=3", "--set=workload.rate=10,30", "--set=workload.openLoop.rate=50");
+                lockstep("run", "--arm=nodes=3", "--set=network={loss: 0},{loss: 0.1}", "--set=network.latency=5ms");
 
         assertThat(output.exitCode).isEqualTo(2);
-        assertThat(output.text).contains("--set workload.openLoop.rate=50 must not follow workload.rate=10,30");
+        assertThat(output.text).contains("--set network.latency=5ms must not follow network={loss: 0},{loss: 0.1}");
     }
 
     @Test
