@@ -75,8 +75,12 @@ class MethodMatrixTest {
                 new Sample(
                         e -> e.threshold("latency.p50<1us"),
                         result -> assertThatThrownBy(result::assertPassed).isInstanceOf(AssertionError.class)));
-        // Its promise is that the result does not depend on it.
-        samples.put(Setting.PARALLEL, new Sample(e -> e.parallel(3), StudyResult::assertPassed));
+        // Results do not depend on it, and only some state the number.
+        samples.put(
+                Setting.PARALLEL,
+                new Sample(
+                        e -> e.parallel(3),
+                        result -> assertThat(text(result)).doesNotContainPattern("with (?!3 )\\d+ workers?")));
         samples.put(
                 Setting.OUT,
                 new Sample(e -> e.saveTo(out), result -> assertThat(out).isDirectoryContaining("glob:**.{csv,json}")));
