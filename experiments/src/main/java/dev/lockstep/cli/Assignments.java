@@ -4,6 +4,7 @@ import dev.lockstep.sweep.Axis;
 import dev.lockstep.sweep.SweepParameter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -26,7 +27,7 @@ record Assignments(List<String> all, List<String> lists) {
      */
     static Assignments asValuesOrLists(List<String> all, Consumer<List<String>> application) {
         Assignments asLists = asLists(all);
-        if (asLists.lists.isEmpty() || isValid(all, application)) {
+        if (asLists.lists.isEmpty() || !asLists.failsForCommas(application)) {
             return new Assignments(all, List.of());
         }
         return new Assignments(
@@ -38,8 +39,7 @@ record Assignments(List<String> all, List<String> lists) {
 
     /** Returns whether the first cell needs one more assignment, as a late fault needs a longer duration. */
     static boolean areValidOnlyWith(String more, List<String> all, Consumer<List<String>> application) {
-        List<String> first = new ArrayList<>(all);
-        first.replaceAll(asLists(all)::inFirstCell);
+        List<String> first = new ArrayList<>(asLists(all).firstCell());
         if (isValid(all, application) || isValid(first, application)) {
             return false;
         }
@@ -47,13 +47,27 @@ record Assignments(List<String> all, List<String> lists) {
         return isValid(first, application);
     }
 
+    /** An error that the first cell has too has another cause. */
+    private boolean failsForCommas(Consumer<List<String>> application) {
+        Optional<String> error = error(all, application);
+        return error.isPresent() && !error.equals(error(firstCell(), application));
+    }
+
     private static boolean isValid(List<String> assignments, Consumer<List<String>> application) {
+        return error(assignments, application).isEmpty();
+    }
+
+    private static Optional<String> error(List<String> assignments, Consumer<List<String>> application) {
         try {
             application.accept(assignments);
-            return true;
+            return Optional.empty();
         } catch (IllegalArgumentException invalid) {
-            return false;
+            return Optional.of(invalid.toString());
         }
+    }
+
+    private List<String> firstCell() {
+        return all.stream().map(this::inFirstCell).toList();
     }
 
     private List<String> firstCellBut(String whole) {

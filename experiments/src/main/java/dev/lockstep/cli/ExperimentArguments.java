@@ -98,12 +98,7 @@ final class ExperimentArguments {
                 Setting.MEASURE,
                 repeated("NAME", "--measure"),
                 "A metric to show: a name, or a constant of your own such as com.acme.Slo.FAST. Repeatable.");
-        add(
-                Setting.THRESHOLD,
-                repeated("BOUND", "--threshold", "--subject-to"),
-                "A threshold that every run must meet, such as \"latency.p95 < 500ms\", \"failed < 1%%\" or"
-                        + " \"throughput >= 1000\" (see 'lockstep list metrics'). With 'over 5s' after it, every window of"
-                        + " that length must meet it. Exit code 1 if it is crossed. Repeatable.");
+        add(Setting.THRESHOLD, repeated("BOUND", "--threshold", "--subject-to"), ThresholdOption.HELP);
         add(
                 Setting.PARALLEL,
                 single("N", Integer.class, "--parallel", "--jobs"),

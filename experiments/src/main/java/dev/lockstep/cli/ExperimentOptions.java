@@ -26,6 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -160,11 +161,7 @@ public final class ExperimentOptions {
      * @param registry the metrics that the command can measure in a scenario
      */
     public Scenario scenario(Function<Scenario, MetricRegistry> registry) {
-        Scenario scenario = bind(assignments());
-        MetricSelection selection = MetricConstants.select(measures(), () -> registry.apply(scenario));
-        Scenario measured = MetricRegistry.measuring(scenario, selection);
-        selection.names().forEach(name -> registry.apply(measured).require("--measure", name));
-        return measured;
+        return MeasureOption.measuring(measures(), bind(assignments()), registry);
     }
 
     /** Returns the experiment, with one cell or several. Its cells are validated when it is prepared. */
@@ -175,7 +172,7 @@ public final class ExperimentOptions {
     /** Like {@link #setup()}, with the values of {@code compare --variant}. */
     public Setup setup(List<Variant> variants) {
         TypedGrid grid = new TypedGrid(entry(), scenarios(), split.get(), arms(), variants);
-        // compare has always let the list win
+        // in compare, a list replaces a single value of its field
         Setup cells = (verb == Verb.COMPARE ? grid : grid.requireSingleValuesKept()).setup();
         MetricSelection selection = MetricConstants.select(
                 measures(), () -> cells.cells(Seeds.range(1, 1)).plan().metrics());
@@ -211,8 +208,7 @@ public final class ExperimentOptions {
     }
 
     private Assignments split() {
-        boolean alwaysTookLists = verb == Verb.SWEEP || verb == Verb.COMPARE;
-        return alwaysTookLists
+        return verb == Verb.SWEEP || verb == Verb.COMPARE
                 ? Assignments.asLists(assignments())
                 : Assignments.asValuesOrLists(assignments(), binder);
     }
@@ -232,7 +228,7 @@ public final class ExperimentOptions {
         };
     }
 
-    private static boolean isProtocol(String operand) {
+    static boolean isProtocol(String operand) {
         return Catalog.named(operand).isEmpty()
                 && !new File(operand).isFile()
                 && Catalog.ofProtocol(operand).isPresent();
@@ -243,9 +239,15 @@ public final class ExperimentOptions {
         return new RewrittenCommand(session, scenarios(), split.get());
     }
 
+    /** A refusal that leads to another command comes first, because a remedy within this one would be refused again. */
     void rejectRefused() {
+        rejectRefused(instead -> instead.verb() != verb);
+        rejectRefused(instead -> true);
+    }
+
+    private void rejectRefused(Predicate<Verb.Instead> isConsidered) {
         for (Setting setting : Setting.values()) {
-            Verb.Instead instead = verb.refusal(setting).orElse(null);
+            Verb.Instead instead = verb.refusal(setting).filter(isConsidered).orElse(null);
             if (instead != null && isGiven(setting)) {
                 throw new InvalidInputException(typed(setting) + " does not apply to " + verb.command() + ", which "
                         + instead.reason() + "; "

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.function.Function;
 import picocli.CommandLine.Option;
 
-/** The {@code --measure} mixin of the commands that take one scenario. */
+/** The {@code --measure} mixin of a command without {@link ExperimentOptions}. */
 @Internal
 public final class MeasureOption {
 
@@ -23,14 +23,13 @@ public final class MeasureOption {
 
     /** Returns the scenario with the selected metrics, for a command that shows them. */
     public Scenario applyTo(Scenario scenario, Function<Scenario, MetricRegistry> registry) {
+        return measuring(measures, scenario, registry);
+    }
+
+    static Scenario measuring(List<String> measures, Scenario scenario, Function<Scenario, MetricRegistry> registry) {
         MetricSelection selection = MetricConstants.select(measures, () -> registry.apply(scenario));
         Scenario measured = MetricRegistry.measuring(scenario, selection);
         selection.names().forEach(name -> registry.apply(measured).require("--measure", name));
         return measured;
-    }
-
-    /** Returns the values as typed. */
-    public List<String> names() {
-        return measures;
     }
 }

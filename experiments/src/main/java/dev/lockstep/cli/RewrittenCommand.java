@@ -32,6 +32,9 @@ public final class RewrittenCommand {
     private List<String> command;
     private List<String> scenarios;
 
+    /** Whether the scenario is not one that the user named. */
+    private boolean isExample;
+
     RewrittenCommand(CommandSession session, List<String> scenarios, Assignments assignments) {
         this.scenarios = scenarios;
         this.assignments = assignments;
@@ -51,7 +54,11 @@ public final class RewrittenCommand {
     RewrittenCommand following(Verb verb, Setting setting, Verb.Instead instead) {
         String option = instead.option();
         if (instead.verb() != verb) {
-            return as(instead.verb());
+            if (scenarios.size() > 1 && scenarios.stream().allMatch(ExperimentOptions::isProtocol)) {
+                // as operands of compare, they would ask for a scorecard
+                ofProtocols(scenarios);
+            }
+            return as(instead.verb() == Verb.SWEEP && hasArms() ? Verb.COMPARE : instead.verb());
         } else if (option == null) {
             return without(setting.option());
         } else if (setting == Setting.LIST) {
@@ -63,11 +70,16 @@ public final class RewrittenCommand {
         return this;
     }
 
+    private boolean hasArms() {
+        return scenarios.size() > 1 || !valuesOf(Setting.ARM.option()).isEmpty();
+    }
+
     /** Makes this a command of another verb, with the options that it has too. */
     public RewrittenCommand as(Verb verb) {
         if (scenarios.isEmpty()) {
             List<String> protocols = valuesOf(PROTOCOL);
             removing(PROTOCOL);
+            isExample = protocols.isEmpty();
             ofProtocols(protocols.isEmpty() ? List.of(DEFAULT_PROTOCOL) : protocols);
         }
         if (verb == Verb.REAL) {
@@ -166,7 +178,8 @@ public final class RewrittenCommand {
                 words.add(option.value);
             }
         }
-        return (omitted.isEmpty() ? "" : "without " + String.join(", ", omitted) + ", ") + "use: "
+        return (isExample ? "with " + DEFAULT_PROTOCOL + " as an example, " : "")
+                + (omitted.isEmpty() ? "" : "without " + String.join(", ", omitted) + ", ") + "use: "
                 + CommandLines.withProtocols(words);
     }
 }

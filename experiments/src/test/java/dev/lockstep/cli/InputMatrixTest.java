@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
@@ -213,6 +214,32 @@ class InputMatrixTest {
             assertThat(session.exitCode).as(session.text).isZero();
         }
         sample.effect.accept(session);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "bench raft --set nodes=3,7",
+                "bench raft pbft --set nodes=4,7",
+                "bench raft --arm nodes=7",
+                "bench DIR/s.yaml --arm nodes=7",
+                "diagnose DIR/s.yaml --set nodes=3,7 --threshold latency.p50<1s"
+            })
+    void severalRefusedSettingsLeadToOneCommandThatWorks(String command) {
+        Session refused = execute(command + " --seeds 1..2");
+        Matcher advice = Pattern.compile("use: lockstep (.*)").matcher(refused.text);
+        assertThat(advice.find()).as(refused.text).isTrue();
+
+        Session session = execute(advice.group(1) + " --duration 2s --set workload.rate=20");
+
+        assertThat(session.exitCode).as(session.text).isZero();
+        assertThat(session.ran("nodes")).contains("7");
+    }
+
+    @Test
+    void aScenarioThatTheUserDidNotNameIsCalledAnExample() {
+        assertThat(execute("baseline compare DIR/baseline.json --real").text)
+                .contains("with raft as an example, use: lockstep real raft");
     }
 
     /** Shortens an advised command whose defaults take long. */

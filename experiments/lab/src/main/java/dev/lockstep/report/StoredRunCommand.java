@@ -10,7 +10,6 @@ import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.recording.RunOrigin;
 import dev.lockstep.scenario.Catalog;
 import dev.lockstep.scenario.CatalogEntry;
-import dev.lockstep.scenario.ExperimentSession;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.store.CommandForm;
@@ -121,19 +120,11 @@ record StoredRunCommand(@Nullable String command, String note) {
         if (origin.isOfExperiment()) {
             return named.flatMap(entry -> select(entry, assigned, wanted));
         }
-        return named.filter(StoredRunCommand::runsOnlyItsScenario)
+        return named.filter(Catalog::runsOnlyItsScenario)
                 .flatMap(entry -> select(entry, assigned, wanted).or(() -> select(entry, List.of(), wanted)))
                 .or(() -> Catalog.ofProtocol(run.protocol())
                         .filter(entry -> Catalog.named(entry.name()).isEmpty())
                         .flatMap(entry -> select(entry, List.of(), wanted)));
-    }
-
-    private static boolean runsOnlyItsScenario(CatalogEntry entry) {
-        try {
-            return entry.getClass().getMethod("run", ExperimentSession.class).isDefault();
-        } catch (NoSuchMethodException e) {
-            throw new IllegalStateException(e);
-        }
     }
 
     /** Tries the shortest form first: single values, and then whole fields. */

@@ -44,6 +44,16 @@ public final class Catalog {
                 .orElse(type.getName());
     }
 
+    /** Returns whether an experiment has no {@linkplain CatalogEntry#run procedure} of its own. */
+    @Internal
+    public static boolean runsOnlyItsScenario(CatalogEntry entry) {
+        try {
+            return entry.getClass().getMethod("run", ExperimentSession.class).isDefault();
+        } catch (NoSuchMethodException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
     private static Optional<CatalogEntry> ofClass(String name) {
         Class<?> type;
         try {

@@ -9,10 +9,8 @@ import dev.lockstep.metric.MetricConstants;
 import dev.lockstep.report.SweepOutput;
 import dev.lockstep.runner.SweepTask;
 import dev.lockstep.sweep.SweepExecution;
-import dev.lockstep.sweep.SweepFolder;
 import dev.lockstep.sweep.SweepPlan;
 import dev.lockstep.threshold.Thresholds;
-import java.nio.file.Path;
 import java.util.List;
 
 /** Runs the cases of a suite or a baseline, with the command's thresholds, {@code --out} and {@code --export}. */
@@ -49,12 +47,7 @@ final class CaseRuns {
             inputs.export().rejectWith("long-running cases, whose heap it would enlarge; skip them with --quick");
         }
         this.thresholds = Thresholds.parse(bounds, execution.plan().metrics());
-        Path out = inputs.out();
-        this.exports = inputs.export().parse(session, out, List.of());
-        if (out != null) {
-            session.claimOutput(out);
-            SweepFolder.requireFree(out);
-        }
+        this.exports = SweepExport.claim(execution.plan(), false, inputs, session);
     }
 
     /** Runs the cases, records them under a name, and returns the exit code. */

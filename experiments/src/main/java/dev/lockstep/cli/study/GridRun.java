@@ -12,12 +12,9 @@ import dev.lockstep.report.SweepOutput;
 import dev.lockstep.runner.SweepTask;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.sweep.SweepExecution;
-import dev.lockstep.sweep.SweepFolder;
 import dev.lockstep.sweep.SweepMetrics;
 import dev.lockstep.sweep.SweepPlan;
 import dev.lockstep.threshold.Thresholds;
-import java.nio.file.Path;
-import java.util.List;
 
 /**
  * Simulates every cell of an experiment for {@code run} and {@code compare}. Arms are compared with the first if there are at least
@@ -35,16 +32,8 @@ public record GridRun(Setup setup, Seeds seeds, double smallest, ExperimentOptio
         plan.cells().forEach(cell -> session.requireWatchable(cell.scenario()));
         SweepOutput output = output(execution);
         Thresholds thresholds = Thresholds.parse(setup.thresholds(), plan.metrics());
-        if (plan.choice().experiment() != null) {
-            inputs.export().rejectWith("a sweep of experiment parameters");
-        }
-        Path out = setup.directory();
-        Exports exports = inputs.export().parse(session, out, List.of());
-        if (out != null) {
-            session.claimOutput(out);
-            SweepFolder.requireFree(out);
-        }
-        SweepTask task = new SweepTask(execution, output).evaluating(thresholds).savingTo(out, false);
+        Exports exports = SweepExport.claim(plan, false, inputs, session);
+        SweepTask task = new SweepTask(execution, output).evaluating(thresholds).savingTo(setup.directory(), false);
         return SweepExport.run(task, plan, exports, setup.metrics(), setup.workers(), session);
     }
 

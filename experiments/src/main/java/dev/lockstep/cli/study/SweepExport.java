@@ -2,6 +2,7 @@ package dev.lockstep.cli.study;
 
 import dev.lockstep.cli.CommandEntryPoint;
 import dev.lockstep.cli.CommandSession;
+import dev.lockstep.cli.ExperimentOptions;
 import dev.lockstep.cli.Exports;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.NumberFormats;
@@ -16,9 +17,11 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.sweep.Axis;
 import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.Shard;
+import dev.lockstep.sweep.SweepFolder;
 import dev.lockstep.sweep.SweepPlan;
 import dev.lockstep.sweep.SweepRun;
 import dev.lockstep.sweep.SweepSink;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -58,6 +61,20 @@ final class SweepExport implements SweepSink {
                 .forEach(cell ->
                         Optional.ofNullable(cells.put(cell.scenario(), cell)).ifPresent(shared::add));
         shared.forEach(cell -> cells.remove(cell.scenario()));
+    }
+
+    /** Returns the exports of a sweep, and claims its {@code --out} directory, which must have no sweep unless that is resumed. */
+    static Exports claim(SweepPlan plan, boolean isResumed, ExperimentOptions inputs, CommandSession session) {
+        if (plan.choice().experiment() != null) {
+            inputs.export().rejectWith("a sweep of experiment parameters");
+        }
+        Path out = inputs.out();
+        Exports exports = inputs.export().parse(session, out, List.of());
+        session.claimOutput(out);
+        if (out != null && !isResumed) {
+            SweepFolder.requireFree(out);
+        }
+        return exports;
     }
 
     /** Runs a sweep as {@link CommandEntryPoint#run} does, then writes and closes the exports. */

@@ -19,12 +19,15 @@ class RunGridTest {
     private record Output(int exitCode, String text) {}
 
     private static Output lockstep(String command, String... options) {
-        CapturedOutput text = new CapturedOutput();
-        PrintStream stream = new PrintStream(text, true, UTF_8);
-        String[] words = Stream.concat(
+        return execute(Stream.concat(
                         Stream.of(command, "raft", "--duration=2s", "--set=workload.rate=20", "--summary"),
                         Stream.of(options))
-                .toArray(String[]::new);
+                .toArray(String[]::new));
+    }
+
+    private static Output execute(String... words) {
+        CapturedOutput text = new CapturedOutput();
+        PrintStream stream = new PrintStream(text, true, UTF_8);
         return new Output(Lockstep.execute(words, stream, stream), text.toString(UTF_8));
     }
 
@@ -37,10 +40,23 @@ class RunGridTest {
     }
 
     @Test
+    void aListSaysThatItSkipsTheProcedureOfAnExperimentAndItsManyTrials() {
+        Output output = execute("run", "raft-election", "--set=nodes=3,5", "--summary");
+
+        assertThat(output.exitCode).as(output.text).isZero();
+        assertThat(output.text).contains("only the scenario of raft-election", "seeds 1..10\n");
+    }
+
+    @Test
     void aTextWithCommasThatItsFieldAcceptsIsOneValue() {
         assertThat(lockstep("run", "--set=name=a,b").text).startsWith("a,b: raft, 5 nodes");
         assertThat(lockstep("run", "--set=name=a,b", "--set=nodes=3,5").text)
                 .contains("raft, 3 or 5 nodes", "; name=a,b\n");
+    }
+
+    @Test
+    void anErrorInAnotherFieldDoesNotMakeATextAList() {
+        assertThat(lockstep("diagnose", "--set=name=a,b", "--set=nodes=x").text).contains("nodes=x must be an integer");
     }
 
     @Test
