@@ -31,7 +31,6 @@ class OptionNamesTest {
             List.of("--seeds", "--seed"), "SEEDS",
             List.of("--seed", "--seeds"), "N",
             List.of("--threshold", "--subject-to"), "BOUND",
-            List.of("--tolerance", "--threshold"), "FRACTION",
             List.of("--since", "--days"), "TIME");
 
     @Test

@@ -15,12 +15,12 @@ class PresetExperimentTest {
 
     @Test
     void settingsVaryInSweepsAndInEveryArm() {
-        Grid sweep = new Grid(ETCD, List.of(), List.of())
+        Grid sweep = Grid.of(ETCD)
                 .with(Parameter.ofFunction("size", List.of(5), (scenario, nodes) -> scenario.nodes(nodes)))
                 .with(Parameter.ofField("settings.heartbeat-interval", List.of(500)))
                 .with(Parameter.ofField("settings.election-timeout", List.of(2500, 5000)));
         Grid arms = sweep.with(
-                new Grid.Arm("other", (base, fixed) -> base.with(fixed).with(List.of("clients=1"))));
+                new Grid.Arm("other", (base, fixed) -> base.with(fixed).with(List.of("clients=1")), false));
 
         assertThat(timeoutsMillis(sweep)).containsExactly(2500L, 5000L);
         assertThat(timeoutsMillis(arms)).containsExactly(2500L, 2500L, 5000L, 5000L);
