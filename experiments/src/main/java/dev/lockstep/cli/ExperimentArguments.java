@@ -97,7 +97,7 @@ final class ExperimentArguments {
         add(
                 Setting.MEASURE,
                 repeated("NAME", "--measure"),
-                "A metric to show: a name, or a constant of your own such as com.acme.Slo.FAST. Repeatable.");
+                "A metric to show: a name, or a constant of your own such as com.acme.Slo.FAST. Repeatable, or a list a,b.");
         add(
                 Setting.THRESHOLD,
                 repeated("BOUND", "--threshold", "--subject-to"),

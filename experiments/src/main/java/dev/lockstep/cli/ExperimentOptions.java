@@ -109,7 +109,10 @@ public final class ExperimentOptions {
     }
 
     public List<String> measures() {
-        return texts(Setting.MEASURE);
+        return texts(Setting.MEASURE).stream()
+                .flatMap(names -> Stream.of(names.split(",", -1)))
+                .map(String::strip)
+                .toList();
     }
 
     public List<String> thresholds() {

@@ -37,7 +37,7 @@ public final class Failures implements IExecutionExceptionHandler, IParameterExc
     public int handleExecutionException(Exception e, CommandLine commandLine, ParseResult parsed) {
         terminal.out().flush();
         if (e instanceof InvalidInputException) {
-            String message = String.valueOf(e.getMessage());
+            String message = assignmentAsOperand(commandLine, parsed).orElse(String.valueOf(e.getMessage()));
             // the log of a server that did not start keeps its lines
             terminal.err()
                     .println("lockstep: "
@@ -100,17 +100,40 @@ public final class Failures implements IExecutionExceptionHandler, IParameterExc
     public int handleParseException(ParameterException e, String[] args) {
         String message =
                 OptionNames.message(e, args).lines().findFirst().orElse("").replaceFirst("^Error: ", "");
-        String command = HelpTopics.name(e.getCommandLine());
+        Optional<String> unknownCommand = unknownCommand(e);
+        Optional<String> advice = Optional.empty();
+        if (e instanceof UnmatchedArgumentException unmatched) {
+            if (unknownCommand.isPresent()) {
+                message = unknownCommand.get();
+                advice = CorrectedCommand.adviceToSave(
+                        e.getCommandLine(),
+                        List.of(args),
+                        unmatched.getUnmatched().get(0));
+            } else {
+                CorrectedCommand corrected = new CorrectedCommand(e.getCommandLine(), List.of(args));
+                if (!corrected.mistakes().isEmpty()) {
+                    message = String.join("; ", corrected.mistakes());
+                    advice = corrected.advice();
+                }
+            }
+        }
+        String help = CommandLines.mention((HelpTopics.name(e.getCommandLine()) + " --help").strip());
         terminal.err()
-                .println("lockstep: " + unknownCommand(e).orElse(message + suggestions(e)) + " (see "
-                        + CommandLines.mention((command + " --help").strip()) + ")");
+                .println("lockstep: " + message + advice.map(use -> "; " + use).orElse(" (see " + help + ")"));
         return ExitCode.BAD_INPUT;
     }
 
-    private static String suggestions(ParameterException e) {
-        List<String> suggestions =
-                e instanceof UnmatchedArgumentException unmatched ? unmatched.getSuggestions() : List.of();
-        return suggestions.isEmpty() ? "" : "; did you mean " + String.join(" or ", suggestions) + "?";
+    /** Returns the message for an assignment that the parser took for a scenario, as in {@code compare raft pbft nodes=4}. */
+    private static Optional<String> assignmentAsOperand(CommandLine command, ParseResult parsed) {
+        if (command.getCommandSpec().positionalParameters().stream()
+                .flatMap(operand -> operand.stringValues().stream())
+                .noneMatch(operand -> operand.contains("="))) {
+            return Optional.empty();
+        }
+        CorrectedCommand corrected = new CorrectedCommand(command, List.copyOf(parsed.originalArgs()));
+        return corrected.mistakes().isEmpty()
+                ? Optional.empty()
+                : corrected.advice().map(use -> String.join("; ", corrected.mistakes()) + "; " + use);
     }
 
     /** Returns the message for an unknown command name, or empty if the error has another cause. */

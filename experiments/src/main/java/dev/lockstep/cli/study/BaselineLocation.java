@@ -37,6 +37,10 @@ sealed interface BaselineLocation {
                     + " ending in "
                     + FILE_ENDING);
         }
+        if (session.historyFiles().isEmpty()) {
+            throw new InvalidInputException("history=none must be a file: the baseline " + text
+                    + " requires a run database; to use a file instead, name it " + text + FILE_ENDING);
+        }
         return new NamedBaseline(text, session);
     }
 

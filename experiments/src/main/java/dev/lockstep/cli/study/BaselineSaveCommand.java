@@ -77,10 +77,31 @@ public final class BaselineSaveCommand extends Subcommand {
 
     @Override
     protected int execute() {
+        warnIfNameIsScenario();
         BaselineLocation place = BaselineLocation.of(name, session);
         place.requireWritable();
         int repeat = repetition.count(0);
         return inputs.scenarios().isEmpty() ? saveSuite(place, repeat) : saveScenario(place, repeat);
+    }
+
+    /** In {@code baseline save gossip}, the only operand is the name, although it looks like the scenario. */
+    private void warnIfNameIsScenario() {
+        boolean isScenario =
+                Catalog.named(name).isPresent() || Catalog.ofProtocol(name).isPresent() || name.matches(".+\\.ya?ml");
+        if (isScenario
+                && inputs.scenarios().isEmpty()
+                && SuiteSelection.OPTIONS.stream()
+                        .noneMatch(session.command().commandLine().getParseResult()::hasMatchedOption)) {
+            session.warn(name
+                    + " is only the name of the baseline, which is of the standard suite; to save that scenario instead, "
+                    + inputs.rewritten()
+                            .after(List.of(
+                                    "baseline",
+                                    "save",
+                                    name.replaceFirst("\\.ya?ml$", "") + BaselineLocation.FILE_ENDING))
+                            .of(name)
+                            .advice());
+        }
     }
 
     private int saveScenario(BaselineLocation place, int repeat) {
