@@ -153,6 +153,7 @@ final class CorrectedCommand {
                     + ", at a time within the run; see " + CommandLines.mention("list faults") + ")");
         } else if (!paths.isEmpty()) {
             mistakes.add(name + " is unknown (did you mean --set " + String.join("=... or ", paths) + "=...?)");
+            listsOptions = true;
         } else {
             mistakes.add(name + " is unknown");
             listsOptions = true;
@@ -186,12 +187,9 @@ final class CorrectedCommand {
             return Optional.empty();
         }
         String[] parts = text.split("=", 2);
-        List<String> paths = fields.get().named(parts[0]);
         boolean isSearched =
                 isVisible("--over") && (SweepParameter.isList(text) || parts[1].matches("[\\w.%]+\\.\\..+"));
-        return paths.size() == 1
-                ? Optional.of(List.of(isSearched ? "--over" : SET, paths.get(0) + "=" + parts[1]))
-                : Optional.empty();
+        return fields.get().certain(parts[0]).map(path -> List.of(isSearched ? "--over" : SET, path + "=" + parts[1]));
     }
 
     /** Returns the manual's example of the fault that an option is named after, or that the value of {@code --fault} starts with. */

@@ -42,10 +42,21 @@ final class FieldNames {
         return matching(name, Suggestions::isSameName);
     }
 
+    /** Returns the only path of a name. One word does not identify a deeply nested field: {@code csv} is hardly {@code workload.trace.csv}. */
+    Optional<String> certain(String name) {
+        return only(name, named(name));
+    }
+
+    private static Optional<String> only(String name, List<String> paths) {
+        return paths.stream()
+                .filter(path ->
+                        paths.size() == 1 && (depth(path) <= 2 || depth(name) > 1 || path.startsWith("options.")))
+                .findFirst();
+    }
+
     /** Returns the only path of which a name is a misspelling. */
     Optional<String> misspelled(String name) {
-        List<String> paths = matching(name, Suggestions::isMisspelling);
-        return paths.size() == 1 ? Optional.of(paths.get(0)) : Optional.empty();
+        return only(name, matching(name, Suggestions::isMisspelling));
     }
 
     private List<String> matching(String name, BiPredicate<String, String> isMatch) {
