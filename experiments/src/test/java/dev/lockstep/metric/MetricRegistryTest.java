@@ -98,7 +98,26 @@ class MetricRegistryTest {
         assertThat(metrics.value(result, "failed")).hasValue(0);
         assertThat(metrics.value(result, "recoveryMaxSeconds")).isEmpty();
         assertThatThrownBy(() -> metrics.value(result, "electons")).hasMessageContaining("did you mean elections?");
-        assertThatThrownBy(() -> metrics.require("p99")).hasMessageContaining("did you mean latency.p99 or");
+    }
+
+    @Test
+    void aBarePercentileIsOfTheLatencyUnlessAMetricHasThatName() {
+        MetricRegistry common = MetricRegistry.common();
+
+        assertThat(common.resolve(List.of("p50", "p99.9"))).containsExactly("latencyP50Millis", "latencyP999Millis");
+        assertThat(common.withReported(List.of("p99")).require("p99").name()).isEqualTo("p99");
+        assertThat(common.find("p99")).isEmpty();
+    }
+
+    @Test
+    void aSuggestionKeepsToWhatTheNameSpellsOut() {
+        MetricRegistry common = MetricRegistry.common();
+
+        assertThat(common.unknown("latency")).contains("choose one of", "latency.mean", "latency.p99,", "latency.max");
+        assertThat(common.unknown("p96")).contains("latency.p95", "latency.p99");
+        assertThat(common.unknown("throughput,latency.p50")).contains("did you mean throughput or latency.p50?");
+        assertThat(common.unknown("client.latency.p50")).contains("did you mean latency.p50?");
+        assertThat(common.unknown("raed.latency.p50")).contains("did you mean read.latency.p50?");
     }
 
     @Test

@@ -49,7 +49,6 @@ class SweepPlanTest {
                         line -> assertThat(line).startsWith("nodes=0 must be between 1"),
                         line -> assertThat(line).startsWith("network.loss=2.0 must be a probability"),
                         line -> assertThat(line).startsWith("network.lsos=1 is unknown, did you mean loss?"),
-                        line -> assertThat(line).startsWith("network.lsos=2 is unknown, did you mean loss?"),
                         line -> assertThat(line).startsWith("duration=5parsecs must be a duration with units"),
                         line -> assertThat(line).startsWith("options.breakAfter=-1 must not be negative"));
     }

@@ -32,6 +32,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -45,14 +46,20 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MetricRegistry {
 
-    private static final MetricRegistry COMMON = new MetricRegistry(new LinkedHashMap<>()).with(CommonMetrics.OF_RUN);
+    private static final MetricRegistry COMMON =
+            new MetricRegistry(new LinkedHashMap<>(), true).with(CommonMetrics.OF_RUN);
 
     private static final int MAX_SUGGESTIONS = 4;
+    private static final int MAX_LISTED = 12;
 
     private final Map<String, Metric> byName;
 
-    private MetricRegistry(Map<String, Metric> byName) {
+    /** False if a name such as {@code p99} may be that of a user's metric that this registry lacks. */
+    private final boolean readsPercentiles;
+
+    private MetricRegistry(Map<String, Metric> byName, boolean readsPercentiles) {
         this.byName = byName;
+        this.readsPercentiles = readsPercentiles;
     }
 
     /** Returns the registry of the metrics common to all protocols. */
@@ -106,10 +113,18 @@ public final class MetricRegistry {
             } else {
                 Map<String, Metric> rest = new LinkedHashMap<>(all.byName);
                 yieldTo(metric, rest);
-                all = new MetricRegistry(rest);
+                boolean hasPercentileName =
+                        spellings(List.of(metric)).stream().anyMatch(MetricRegistry::isBarePercentile);
+                all = new MetricRegistry(rest, all.readsPercentiles && !hasPercentileName);
             }
         }
         return all;
+    }
+
+    /** Returns a copy for runs that may report further metrics, which does not take {@code p99} for the latency's. */
+    @Internal
+    public MetricRegistry withoutBarePercentiles() {
+        return new MetricRegistry(byName, false);
     }
 
     /** If a protocol creates its signals again in each call, only their descriptions can be compared. */
@@ -135,7 +150,7 @@ public final class MetricRegistry {
     public static List<String> selectedIn(Scenario scenario) {
         MetricRegistry known = of(scenario);
         return MetricSelection.of(scenario).names().stream()
-                .map(name -> known.find(name).map(Metric::name).orElse(name))
+                .map(name -> known.findWritten(name).map(Metric::name).orElse(name))
                 .distinct()
                 .toList();
     }
@@ -249,7 +264,7 @@ public final class MetricRegistry {
     public MetricRegistry with(Collection<Metric> metrics) {
         Map<String, Metric> all = new LinkedHashMap<>(byName);
         metrics.forEach(metric -> add(metric, all));
-        return new MetricRegistry(all);
+        return new MetricRegistry(all, readsPercentiles);
     }
 
     /** Adds a metric, or returns the one of the same rank that already has its name. */
@@ -313,7 +328,7 @@ public final class MetricRegistry {
                                 .alsoNamed(first.aliases().toArray(String[]::new)));
             }
         }
-        return new MetricRegistry(all);
+        return new MetricRegistry(all, readsPercentiles && other.readsPercentiles);
     }
 
     /** Returns all metrics, with the common ones first. */
@@ -436,7 +451,22 @@ public final class MetricRegistry {
     }
 
     /**
-     * Returns the metric with the given name or alias.
+     * Like {@link #find}, but also reads a bare percentile such as {@code p99} as that of the latency. Use it only for what a user
+     * wrote: a name from a result may be that of a metric that this registry lacks.
+     */
+    @Internal
+    public Optional<Metric> findWritten(String name) {
+        return find(name)
+                .or(() -> readsPercentiles && isBarePercentile(name) ? find("latency." + name) : Optional.empty());
+    }
+
+    private static boolean isBarePercentile(String name) {
+        return name.matches("p\\d+(\\.\\d+)?");
+    }
+
+    /**
+     * Returns the metric with the given name or alias. A percentile such as {@code p99} means {@code latency.p99}, unless a
+     * metric has that name.
      *
      * @throws InvalidInputException if there is none; the message suggests similar names
      */
@@ -451,7 +481,7 @@ public final class MetricRegistry {
      */
     @Internal
     public Metric require(String source, String name) {
-        return find(name).orElseThrow(() -> new InvalidInputException(source + " " + unknown(name)));
+        return findWritten(name).orElseThrow(() -> new InvalidInputException(source + " " + unknown(name)));
     }
 
     /** Returns the error message for an unknown name, with suggestions. */
@@ -462,20 +492,53 @@ public final class MetricRegistry {
                 && byName.keySet().stream().noneMatch(known -> known.startsWith(namespace))) {
             return ResourceMetrics.measuredElsewhere(name);
         }
+        return name + " is unknown" + hint(name) + " ('lockstep list metrics' shows all)";
+    }
+
+    private String hint(String name) {
+        String family = (isBarePercentile(name) ? "latency" : name) + ".";
+        List<String> members = spellings().stream()
+                .filter(known -> known.startsWith(family))
+                .limit(MAX_LISTED)
+                .toList();
+        if (!members.isEmpty()) {
+            return "; choose one of " + String.join(", ", members);
+        }
+        List<String> similar = similar(name);
+        return similar.isEmpty()
+                ? "; the nearest names are "
+                        + String.join(", ", Suggestions.nearest(name, spellings(), MAX_SUGGESTIONS))
+                : ", did you mean " + String.join(" or ", similar) + "?";
+    }
+
+    private List<String> similar(String name) {
+        Optional<String> closest = Suggestions.closest(name, spellings());
+        // client.latency.p50 is fewer edits from write.latency.p50 than from latency.p50, which it spells out
+        List<String> parts =
+                spellings().stream().filter(known -> isPart(known, name)).toList();
+        if (!parts.isEmpty()
+                && closest.filter(known -> Suggestions.isMisspelling(name, known))
+                        .isEmpty()) {
+            return parts.stream()
+                    .filter(part -> parts.stream().noneMatch(longer -> isPart(part, longer)))
+                    .toList();
+        }
         String fragment = name.toLowerCase(Locale.ROOT);
         List<String> containing = spellings().stream()
                 .filter(known ->
                         !fragment.isEmpty() && known.toLowerCase(Locale.ROOT).contains(fragment))
-                .limit(MAX_SUGGESTIONS)
                 .toList();
-        List<String> similar = Stream.concat(Suggestions.closest(name, spellings()).stream(), containing.stream())
+        return Stream.concat(closest.stream(), Suggestions.nearest(name, containing, MAX_SUGGESTIONS).stream())
                 .distinct()
                 .toList();
-        String hint = similar.isEmpty()
-                ? "; the nearest names are "
-                        + String.join(", ", Suggestions.nearest(name, spellings(), MAX_SUGGESTIONS))
-                : ", did you mean " + String.join(" or ", similar) + "?";
-        return name + " is unknown" + hint + " ('lockstep list metrics' shows all)";
+    }
+
+    /** Returns whether a longer text has a name between punctuation. */
+    private static boolean isPart(String name, String text) {
+        return !name.equals(text)
+                && Pattern.compile("\\b" + Pattern.quote(name) + "\\b")
+                        .matcher(text)
+                        .find();
     }
 
     /**

@@ -96,7 +96,8 @@ class PresetsTest {
             delimiter = '|',
             value = {
                 "preset: etdc | did you mean etcd?",
-                "protocol: raft, rtt: 1ms | preset is missing",
+                "protocol: raft, rtt: 1ms | rtt=1ms must be written as network.roundTrip=1ms",
+                "protocol: raft, settings: {} | preset is missing",
                 "preset: etcd, protocol: pbft | protocol=pbft must be raft",
                 "preset: etcd, rtt: 80 | rtt=80 must be a duration with a unit",
                 "preset: etcd, rtt: 1ms, network: {topology: {mesh: {delay: 1ms}}} | must not be set with network.topology",

@@ -114,6 +114,17 @@ class ShortFieldsTest {
             workload: {rate: 5, keys: 9} | did you mean workload.openLoop.operations.keys
             options: {batchDelay: 1ms} | did you mean options.replication.batchDelay?
             faultModel: {except: [clocks]} | did you mean clock
+            electionTimeout: 1s | options.electionTimeoutMin or options.electionTimeoutMax?
+            workload: {readRatio: 0.9} | did you mean workload.readShare?
+            options: {electionTimeout: 1s} | options.electionTimeoutMin or options.electionTimeoutMax?
+            batchSize: 1 | options.replication.maxBatchEntries
+            network: {Loss: 0.1} | did you mean loss?
+            packetLoss: 0.1 | did you mean network.loss
+            batchdelay: 1ms | did you mean options.replication.batchDelay?
+            xyzzy: 1 | xyzzy=1 is unknown ('lockstep help raft' lists
+            nodes: 3-7 | '50..200 step 50'
+            workload: {rate: '50..200:50'} | '50..200 step 50'
+            options: {electionTimeoutMin: 1s..2s} | '50..200 step 50'
             node: 3 | did you mean nodes
             workload: {rat: 5} | did you mean rate?
             workload: {rate: 5, openLoop: {rate: 6}} | remove one of them
