@@ -18,8 +18,8 @@ class ResumedComparisonTest {
     void aComparisonResumesInTheRevisionOfTheReleaseThatBeganIt(@TempDir Path directory) {
         Scenario gossip =
                 Scenario.fromYaml("{protocol: gossip, nodes: 3, workload: {openLoop: {rate: 20}}, duration: 4s}");
-        Setup setup = new Setup(Grid.of(gossip)
-                .with(new Grid.Arm("five", (tree, fixed) -> tree.with(List.of("nodes=5")), false)));
+        Setup setup = new Setup(
+                Grid.of(gossip).with(new Grid.Arm("five", (tree, fixed) -> tree.with(List.of("nodes=5")), false)));
         SweepFolder.create(directory, setup.prepare(Seeds.range(1, 2), 7).plan())
                 .close();
 
