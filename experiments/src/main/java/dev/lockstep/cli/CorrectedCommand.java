@@ -166,9 +166,17 @@ final class CorrectedCommand {
             return Optional.empty();
         }
         return assignment(name + "=" + value)
+                .or(() -> flag(value))
                 .or(() -> assignment(value))
                 .or(() -> sharedOption(value).filter(this::isVisible).map(option -> List.of(option, value)))
                 .or(() -> fields.get().misspelled(name).flatMap(path -> assignment(path + "=" + value)));
+    }
+
+    /** Returns the flag that a value names, as in {@code --format json}. */
+    private Optional<List<String>> flag(String value) {
+        return Optional.ofNullable(option("--" + value))
+                .filter(option -> !option.hidden() && option.arity().max() == 0)
+                .map(option -> List.of("--" + value));
     }
 
     private Optional<String> sharedOption(String value) {

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Resolves the {@code SCENARIO} argument to a catalog entry or a file. */
@@ -52,6 +53,13 @@ public final class ScenarioSource {
      * @param protocols the protocol names that the command accepts in addition to experiments
      */
     public static InvalidInputException notFound(String argument, List<String> protocols) {
+        if (argument.contains(",")
+                && Stream.of(argument.split(",", -1))
+                        .allMatch(name -> Catalog.ofProtocol(name).isPresent())) {
+            return new InvalidInputException("scenario=" + argument + " must be one name; write "
+                    + argument.split(",", -1)[0] + " --set protocol=" + argument + ", or for a scorecard "
+                    + CommandLines.mention("compare " + argument.replace(',', ' ')));
+        }
         List<String> names = new ArrayList<>(protocols);
         Catalog.all().forEach(entry -> names.add(entry.name()));
         return new InvalidInputException("file not found: scenario=" + argument + " must be a YAML file"

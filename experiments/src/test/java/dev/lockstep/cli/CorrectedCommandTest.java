@@ -20,6 +20,7 @@ class CorrectedCommandTest {
                 "real raft --value-size 1kB | real raft --set workload.valueSize=1kB",
                 "run raft --heartbeat-interval 50ms | run raft --set options.heartbeatInterval=50ms",
                 "run raft --network.latency 5ms --node 3 | run raft --set network.latency=5ms --set nodes=3",
+                "run raft --format json | run raft --json",
                 "run raft nodes=5 | run raft --set nodes=5",
                 "compare raft pbft nodes=4 | compare raft pbft --set nodes=4",
                 "compare raft pbft --nodes 4 | compare raft pbft --set nodes=4",
@@ -49,6 +50,7 @@ class CorrectedCommandTest {
                 "run raft --fault pause@3s | --set \"faults=[{pause: {node: ",
                 "run raft --fault | --set \"faults=[{crash: {node: ",
                 "replay a.json --nodes 3 | --nodes is unknown; the options are",
+                "run raft,pbft | write raft --set protocol=raft,pbft",
                 "baseline check base.json | command=check is unknown",
                 "baseline save before --history none | name it before.json"
             })
