@@ -158,6 +158,7 @@
     <jfr-converter.version>4.5</jfr-converter.version>
     <json-schema-validator.version>1.5.9</json-schema-validator.version>
     <jspecify.version>1.0.1</jspecify.version>
+    <jsvg.version>2.2.0</jsvg.version>
     <junit.version>5.14.4</junit.version>
     <kafka.version>3.9.1</kafka.version>
     <kryo.version>5.6.2</kryo.version>
@@ -165,8 +166,11 @@
     <netty.version>4.2.20.Final</netty.version>
     <nullaway.version>0.14.3</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
+    <pdfbox.version>3.0.8</pdfbox.version>
+    <pdfbox-graphics2d.version>3.0.5</pdfbox-graphics2d.version>
     <picocli.version>4.7.7</picocli.version>
     <rapaio-jupyter-kernel.version>3.0.1</rapaio-jupyter-kernel.version>
+    <rhino.version>1.9.2</rhino.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml.version>2.5</snakeyaml.version>
     <spark.version>4.2.0</spark.version>

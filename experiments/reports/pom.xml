@@ -46,6 +46,24 @@
       <artifactId>echarts</artifactId>
     </dependency>
     <dependency>
+      <!-- Runs ECharts without a browser, to save a figure as SVG. -->
+      <groupId>org.mozilla</groupId>
+      <artifactId>rhino</artifactId>
+    </dependency>
+    <dependency>
+      <!-- Paints that SVG for PNG and PDF. -->
+      <groupId>com.github.weisj</groupId>
+      <artifactId>jsvg</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.pdfbox</groupId>
+      <artifactId>pdfbox</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>de.rototor.pdfbox</groupId>
+      <artifactId>graphics2d</artifactId>
+    </dependency>
+    <dependency>
       <groupId>dev.lockstep</groupId>
       <artifactId>sim-kernel</artifactId>
       <type>test-jar</type>

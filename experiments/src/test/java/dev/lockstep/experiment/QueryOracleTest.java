@@ -105,7 +105,7 @@ class QueryOracleTest {
         assertThat(recorded.fingerprint()).isEqualTo(plain.fingerprint());
         assertThat(recorded.checks()).isEqualTo(plain.checks());
         for (Metric metric : BUILT_IN) {
-            assertThat(window.column(metric))
+            assertThat(new DataTable(window).column(metric))
                     .as("%s of%n%s", metric, yaml)
                     .containsExactly(new double[] {expected(plain, metric)}, within(1e-6));
         }
@@ -146,11 +146,14 @@ class QueryOracleTest {
         record(Runner.prepare(scenario, seed), tables);
 
         for (RecordedRuns table : tables) {
-            RESTATED.forEach(
-                    (builtIn, own) -> assertEqual(table.column(own), table.column(builtIn), own + " of " + yaml));
+            RESTATED.forEach((builtIn, own) -> assertEqual(
+                    new DataTable(table).column(own), new DataTable(table).column(builtIn), own + " of " + yaml));
         }
         if (scenario.window() != null) {
-            assertEqual(tables.get(0).column(INVOCATION_RATE), tables.get(0).column(OFFERED), yaml);
+            assertEqual(
+                    new DataTable(tables.get(0)).column(INVOCATION_RATE),
+                    new DataTable(tables.get(0)).column(OFFERED),
+                    yaml);
         }
     }
 
@@ -171,8 +174,10 @@ class QueryOracleTest {
                 .seeds(1, 1)
                 .run();
 
-        assertThat(table.column(p99)[0]).isGreaterThan(800).isCloseTo(table.column(LATENCY_P99)[0], within(3.0));
-        assertThat(table.column(fast)[0]).isBetween(0.7, 0.9);
+        assertThat(new DataTable(table).column(p99)[0])
+                .isGreaterThan(800)
+                .isCloseTo(new DataTable(table).column(LATENCY_P99)[0], within(3.0));
+        assertThat(new DataTable(table).column(fast)[0]).isBetween(0.7, 0.9);
         assertThatThrownBy(result::assertPassed).hasMessageContaining("ownP99");
     }
 
@@ -195,7 +200,7 @@ class QueryOracleTest {
 
         assertThat(recorded.fingerprint()).isEqualTo(plain.fingerprint());
         for (Metric metric : USAGE) {
-            assertThat(window.column(metric)[0])
+            assertThat(new DataTable(window).column(metric)[0])
                     .as("%s of%n%s", metric, yaml)
                     .isCloseTo(expected(plain, metric), within(1e-6));
         }
@@ -218,8 +223,8 @@ class QueryOracleTest {
 
     private static void assertPartsOfMachines(
             Cluster cluster, RecordedRuns parts, RecordedRuns periods, Metric metric, String yaml) {
-        double[] replicas = parts.column(metric);
-        double[] busiest = periods.column(metric);
+        double[] replicas = new DataTable(parts).column(metric);
+        double[] busiest = new DataTable(periods).column(metric);
         for (int period = 0; period < busiest.length; period++) {
             double[] machines = new double[cluster.machines()];
             for (int node = 0; node < cluster.replicas(); node++) {
@@ -282,15 +287,15 @@ class QueryOracleTest {
     }
 
     private static double sum(RecordedRuns table, Metric metric) {
-        return DoubleStream.of(table.column(metric))
+        return DoubleStream.of(new DataTable(table).column(metric))
                 .filter(value -> !Double.isNaN(value))
                 .sum();
     }
 
     private static double integral(RecordedRuns table, Metric rate) {
-        double[] values = table.column(rate);
-        List<String> from = table.labels("fromSeconds");
-        List<String> until = table.labels("untilSeconds");
+        double[] values = new DataTable(table).column(rate);
+        List<String> from = new DataTable(table).labels("fromSeconds");
+        List<String> until = new DataTable(table).labels("untilSeconds");
         return IntStream.range(0, values.length)
                 .filter(row -> !Double.isNaN(values[row]))
                 .mapToDouble(
