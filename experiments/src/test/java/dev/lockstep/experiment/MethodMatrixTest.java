@@ -79,7 +79,7 @@ class MethodMatrixTest {
         samples.put(
                 Setting.PARALLEL,
                 new Sample(
-                        e -> e.parallel(3),
+                        e -> e.seeds(1, 3).parallel(3),
                         result -> assertThat(text(result)).doesNotContainPattern("with (?!3 )\\d+ workers?")));
         samples.put(
                 Setting.OUT,
