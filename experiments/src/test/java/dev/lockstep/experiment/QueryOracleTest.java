@@ -174,10 +174,8 @@ class QueryOracleTest {
                 .seeds(1, 1)
                 .run();
 
-        assertThat(new DataTable(table).column(p99)[0])
-                .isGreaterThan(800)
-                .isCloseTo(new DataTable(table).column(LATENCY_P99)[0], within(3.0));
-        assertThat(new DataTable(table).column(fast)[0]).isBetween(0.7, 0.9);
+        assertThat(table.column(p99)[0]).isGreaterThan(800).isCloseTo(table.column(LATENCY_P99)[0], within(3.0));
+        assertThat(table.column(fast)[0]).isBetween(0.7, 0.9);
         assertThatThrownBy(result::assertPassed).hasMessageContaining("ownP99");
     }
 
