@@ -68,6 +68,8 @@ class FileAccessTest {
             "data.UserClasses",
             "library.Library",
             "measure.linearizability.HistoryFile",
+            "runner.RealTask",
+            "runner.SavedSearch",
             "scenario.InvariantClasses",
             "scenario.MeasuredParts",
             "scenario.ReplicaSettings",

@@ -42,6 +42,7 @@ class ForwardingTest {
             "RunLog$1.completed",
             "BaselineSaveOutput.completed",
             "BaselineSaveOutput.outcome",
+            "SavedSearch.run",
             "SerialLoop$Output.send",
             "SerialLoop$Output.setTimer",
             "SerialLoop$Output.cancelTimer");

@@ -61,6 +61,11 @@ public final class SavedSearch implements StudyTask {
     }
 
     @Override
+    public boolean isRealTime() {
+        return search.isRealTime();
+    }
+
+    @Override
     public void stop() {
         search.stop();
     }
