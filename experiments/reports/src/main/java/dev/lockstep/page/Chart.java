@@ -1,6 +1,8 @@
 package dev.lockstep.page;
 
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * A chart. Formats without graphics show its data as a table.
@@ -56,6 +58,15 @@ public record Chart(String title, ChartAxis x, ChartAxis y, List<Series> series,
                 .anyMatch(one -> one.form() == mark
                         && one.name().equals(plotted.name())
                         && one.points().contains(point));
+    }
+
+    /** Returns the intervals along x of a series, by their points without intervals. */
+    Map<Point, Point> xIntervals(Series plotted) {
+        return series.stream()
+                .filter(one -> one.form() == Form.X_INTERVALS && one.name().equals(plotted.name()))
+                .flatMap(one -> one.points().stream())
+                .filter(point -> point.low() != null)
+                .collect(Collectors.toMap(Point::withoutInterval, point -> point, (first, second) -> first));
     }
 
     private static void requireCategory(ChartAxis axis, double coordinate) {

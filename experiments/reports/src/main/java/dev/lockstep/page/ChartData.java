@@ -2,6 +2,8 @@ package dev.lockstep.page;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,14 +29,19 @@ record ChartData(String title, AxisData x, AxisData y, List<SeriesData> series, 
         }
     }
 
-    /** A series whose points are {@code [x, y]} or {@code [x, y, low, high]}. A null y is a gap. Marks are indexes of points. */
+    /**
+     * A series whose points are {@code [x, y]} or {@code [x, y, low, high]}. A null y is a gap. Marks are indexes of
+     * points, and intervals along x are {@code [low, high]} by those indexes.
+     */
     record SeriesData(
             String name,
             Form form,
             Tone tone,
             List<List<@Nullable Double>> points,
             List<Integer> lowerBounds,
-            List<Integer> unreliable) {
+            List<Integer> unreliable,
+            List<Integer> xLowerBounds,
+            Map<Integer, List<@Nullable Double>> xIntervals) {
 
         static SeriesData of(Series series, Chart chart) {
             return new SeriesData(
@@ -43,7 +50,21 @@ record ChartData(String title, AxisData x, AxisData y, List<SeriesData> series, 
                     series.tone(),
                     series.points().stream().map(SeriesData::of).toList(),
                     marked(series, chart, Form.LOWER_BOUNDS),
-                    marked(series, chart, Form.UNRELIABLE));
+                    marked(series, chart, Form.UNRELIABLE),
+                    marked(series, chart, Form.X_LOWER_BOUNDS),
+                    xIntervals(series, chart));
+        }
+
+        private static Map<Integer, List<@Nullable Double>> xIntervals(Series series, Chart chart) {
+            Map<Point, Point> byPoint = chart.xIntervals(series);
+            Map<Integer, List<@Nullable Double>> byIndex = new TreeMap<>();
+            for (int index = 0; index < series.points().size(); index++) {
+                Point interval = byPoint.get(series.points().get(index).withoutInterval());
+                if (interval != null) {
+                    byIndex.put(index, of(interval).subList(2, 4));
+                }
+            }
+            return byIndex;
         }
 
         private static List<Integer> marked(Series series, Chart chart, Form mark) {

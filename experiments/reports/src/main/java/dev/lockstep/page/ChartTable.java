@@ -3,6 +3,7 @@ package dev.lockstep.page;
 import dev.lockstep.data.NumberFormats;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** Converts a chart's data to a table, for accessibility and for reading exact values. */
 final class ChartTable {
@@ -54,7 +55,10 @@ final class ChartTable {
         if (coordinates.hasCategories()) {
             return plotted.stream().allMatch(series -> areDistinct(coordinates(series)));
         }
-        return plotted.stream().map(this::coordinates).distinct().count() <= 1;
+        boolean hasMarksOnX = chart.series().stream()
+                .anyMatch(series -> series.form() == Form.X_LOWER_BOUNDS || series.form() == Form.X_INTERVALS);
+        return !hasMarksOnX
+                && plotted.stream().map(this::coordinates).distinct().count() <= 1;
     }
 
     private static boolean areDistinct(List<Double> coordinates) {
@@ -105,8 +109,13 @@ final class ChartTable {
     private Table narrow() {
         List<List<String>> rows = new ArrayList<>();
         for (Series series : plotted) {
+            Map<Point, Point> xIntervals = chart.xIntervals(series);
             for (Point point : series.points()) {
-                rows.add(List.of(series.name(), coordinateText(point), value(series, point)));
+                Point interval = xIntervals.get(point.withoutInterval());
+                String coordinate = (chart.hasMark(series, point, Form.X_LOWER_BOUNDS) ? "above " : "")
+                        + coordinateText(point)
+                        + (interval == null ? "" : interval(interval));
+                rows.add(List.of(series.name(), coordinate, value(series, point)));
             }
         }
         return Table.of(List.of(Column.text("series"), coordinateColumn(), Column.figures(values.title())), rows);
@@ -134,12 +143,15 @@ final class ChartTable {
     }
 
     private String value(Point point) {
-        String value = NumberFormats.significant(chart.y().hasCategories() ? point.x() : point.y(), DIGITS);
+        return NumberFormats.significant(chart.y().hasCategories() ? point.x() : point.y(), DIGITS) + interval(point);
+    }
+
+    private static String interval(Point point) {
         Double low = point.low();
         Double high = point.high();
         return low == null || high == null
-                ? value
-                : value + " (" + NumberFormats.significant(low, DIGITS) + " to "
-                        + NumberFormats.significant(high, DIGITS) + ")";
+                ? ""
+                : " (" + NumberFormats.significant(low, DIGITS) + " to " + NumberFormats.significant(high, DIGITS)
+                        + ")";
     }
 }

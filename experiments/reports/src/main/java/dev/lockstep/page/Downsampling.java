@@ -45,13 +45,14 @@ final class Downsampling {
                 addExtremes(points, limit / 2, indexes);
                 points = indexes.stream().mapToObj(points::get).toList();
             }
-            retained.addAll(points);
+            points.forEach(point -> retained.add(point.withoutInterval()));
             series.add(new Series(one.name(), one.form(), points, one.tone()));
         }
         for (Series marks : chart.series()) {
             if (marks.form().isMark()) {
-                List<Point> points =
-                        marks.points().stream().filter(retained::contains).toList();
+                List<Point> points = marks.points().stream()
+                        .filter(point -> retained.contains(point.withoutInterval()))
+                        .toList();
                 series.add(new Series(marks.name(), marks.form(), points, marks.tone()));
             }
         }

@@ -21,10 +21,19 @@ public enum Form {
     LOWER_BOUNDS,
     /** Not drawn itself: marks the intervals of these points of the series with the same name as unreliable. */
     @Internal
-    UNRELIABLE;
+    UNRELIABLE,
+    /** Like {@link #LOWER_BOUNDS}, for the x coordinate of a chart with two numeric axes. */
+    @Internal
+    X_LOWER_BOUNDS,
+    /**
+     * Not drawn itself: the interval of each point lies along x, and belongs to the point with the same coordinates in
+     * the series with the same name. See {@link Point#withInterval}.
+     */
+    @Internal
+    X_INTERVALS;
 
     boolean isMark() {
-        return this == LOWER_BOUNDS || this == UNRELIABLE;
+        return this == LOWER_BOUNDS || this == UNRELIABLE || this == X_LOWER_BOUNDS || this == X_INTERVALS;
     }
 
     /** Returns whether this form draws bars, and so requires a categorical axis. */

@@ -1,5 +1,6 @@
 package dev.lockstep.page;
 
+import dev.lockstep.node.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,5 +35,15 @@ public record Point(
     /** Returns a point without an interval. */
     public static Point of(double x, double y) {
         return new Point(x, y, null, null);
+    }
+
+    /** Returns a copy with another interval. In a series of {@link Form#X_INTERVALS}, it lies along x. */
+    @Internal
+    public Point withInterval(double low, double high) {
+        return new Point(x, y, low, high);
+    }
+
+    Point withoutInterval() {
+        return of(x, y);
     }
 }
