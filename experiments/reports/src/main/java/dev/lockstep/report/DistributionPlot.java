@@ -1,0 +1,105 @@
+package dev.lockstep.report;
+
+import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.NumberFormats;
+import dev.lockstep.page.Chart;
+import dev.lockstep.page.ChartAxis;
+import dev.lockstep.page.Form;
+import dev.lockstep.page.Point;
+import dev.lockstep.page.Series;
+import dev.lockstep.sweep.Measured;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * Draws cumulative distributions over seeds, periods and requests.
+ *
+ * <p>A long curve omits steps. Each step that remains is exact. Between them, the curve is too low by less than 0.2 % of the values, and by
+ * less than 1 % of those on the nearer side. So the 200 highest and lowest are exact, which includes p99.99 of a million, and a curve has
+ * about 2,000 points. With more than four curves, these errors grow with their number, up to tenfold, so that the file does not.
+ */
+final class DistributionPlot {
+    private static final List<String> POOLED = List.of(Frame.SEED, Frame.REQUEST, Frame.FROM, Frame.UNTIL);
+    private static final double ERROR_OF_ALL = 0.002;
+    private static final double ERROR_OF_TAIL = 0.01;
+    private static final double FINE_CURVES = 4;
+    private static final double MAX_COARSENESS = 10;
+
+    private DistributionPlot() {}
+
+    static DataCharts.Plot of(Frame table, MetricAxis x) {
+        if (!table.isByRun()) {
+            throw new InvalidInputException(
+                    "a distribution must be drawn from a table with a row for each seed, not from means or quantiles");
+        }
+        x.metrics().forEach(table::columnOf);
+        String noun = table.labels().contains(Frame.REQUEST)
+                ? "request"
+                : table.labels().contains(Frame.FROM) ? "period" : "run";
+        Map<List<String>, List<Frame.Row>> groups = table.groupsWithout(POOLED);
+        double coarseness =
+                Math.min(MAX_COARSENESS, Math.max(1, groups.size() * x.metrics().size() / FINE_CURVES));
+        List<Series> series = new ArrayList<>();
+        List<String> notes = new ArrayList<>();
+        groups.forEach((key, rows) -> x.metrics().forEach(metric -> {
+            String name = x.lineName(PlotNotes.name(table.without(POOLED, table.labels()), key), metric);
+            int column = table.columnOf(metric);
+            List<Measured> present = rows.stream()
+                    .flatMap(row -> row.values().get(column) instanceof Measured one && Double.isFinite(one.value())
+                            ? Stream.of(one)
+                            : Stream.empty())
+                    .toList();
+            double[] sorted = present.stream()
+                    .filter(one -> !one.isLowerBound())
+                    .mapToDouble(Measured::value)
+                    .sorted()
+                    .toArray();
+            series.add(new Series(name, Form.STEP, steps(sorted, rows.size(), coarseness)));
+            if (sorted.length < rows.size()) {
+                notes.add(name + " ends below 1: "
+                        + missing(present.size() - sorted.length, rows.size() - present.size(), rows.size(), noun));
+            }
+        }));
+        ChartAxis axis = x.axis();
+        ChartAxis fraction = ChartAxis.linear("cumulative fraction of " + noun + "s", "");
+        return PlotNotes.plot(table, Chart.of(axis.name(), axis, fraction, series), notes);
+    }
+
+    private static String missing(int bounds, int absent, int all, String noun) {
+        List<String> parts = new ArrayList<>();
+        if (bounds > 0) {
+            parts.add("only a lower bound in " + NumberFormats.countedOf(bounds, all, noun));
+        }
+        if (absent > 0) {
+            parts.add("no value in " + NumberFormats.countedOf(absent, all, noun));
+        }
+        return String.join(", and ", parts) + ".";
+    }
+
+    /** Equal values make one step. The steps on both sides of 0 remain, because a logarithmic axis starts between them. */
+    private static List<Point> steps(double[] sorted, int all, double coarseness) {
+        List<Point> steps = new ArrayList<>();
+        int drawn = 0;
+        double previous = Double.NEGATIVE_INFINITY;
+        for (int rank = 1; rank <= sorted.length; rank++) {
+            double value = sorted[rank - 1];
+            double next = rank < sorted.length ? sorted[rank] : Double.POSITIVE_INFINITY;
+            if (next == value) {
+                continue;
+            }
+            if (steps.isEmpty()) {
+                steps.add(Point.of(value, 0));
+            }
+            int tail = Math.min(rank, sorted.length - rank);
+            double stride = Math.floor(coarseness * Math.min(ERROR_OF_ALL * sorted.length, ERROR_OF_TAIL * tail));
+            if (drawn == 0 || rank - drawn >= stride || (previous <= 0 && next > 0)) {
+                steps.add(Point.of(value, (double) rank / all));
+                drawn = rank;
+            }
+            previous = value;
+        }
+        return steps;
+    }
+}
