@@ -49,7 +49,7 @@ public record ChartAxis(String name, String unit, Scale scale, List<String> cate
 
     /**
      * Returns a copy of this numeric axis with ticks only at the given values, such as those of a sweep. Overlapping
-     * labels are omitted. Applies only to the x axis.
+     * labels are omitted. A linear y axis only takes its ends from them.
      *
      * @throws IllegalArgumentException if the axis has categories, or a value is not finite
      */

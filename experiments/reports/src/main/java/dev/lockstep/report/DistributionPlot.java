@@ -6,6 +6,7 @@ import dev.lockstep.page.Chart;
 import dev.lockstep.page.ChartAxis;
 import dev.lockstep.page.Form;
 import dev.lockstep.page.Point;
+import dev.lockstep.page.Scale;
 import dev.lockstep.page.Series;
 import dev.lockstep.sweep.Measured;
 import java.util.ArrayList;
@@ -63,8 +64,56 @@ final class DistributionPlot {
             }
         }));
         ChartAxis axis = x.axis();
-        ChartAxis fraction = ChartAxis.linear("cumulative fraction of " + noun + "s", "");
+        // an axis that ended with the curves would hide that they end below 1
+        ChartAxis fraction =
+                ChartAxis.linear("cumulative fraction of " + noun + "s", "").withTicks(List.of(0, 1));
         return PlotNotes.plot(table, Chart.of(axis.name(), axis, fraction, series), notes);
+    }
+
+    /** Returns a note for each curve that has values at or below 0 on a logarithmic x axis. */
+    static List<String> omitted(Chart chart) {
+        List<String> notes = new ArrayList<>();
+        for (Series curve : chart.series()) {
+            double fraction = omitted(chart, curve);
+            if (fraction > 0) {
+                notes.add(curve.name() + ": the logarithmic axis omits the "
+                        + NumberFormats.significant(100 * fraction, 4) + " % at or below zero.");
+            }
+        }
+        return notes;
+    }
+
+    private static double omitted(Chart chart, Series curve) {
+        return curve.form() != Form.STEP || chart.x().scale() != Scale.LOGARITHMIC
+                ? 0
+                : curve.points().stream()
+                        .filter(point -> point.x() <= 0)
+                        .mapToDouble(Point::y)
+                        .max()
+                        .orElse(0);
+    }
+
+    /** Removes the steps that logarithmic axes cannot show. The chart would count them as points, although one step may have most values. */
+    static Chart visible(Chart chart) {
+        return new Chart(
+                chart.title(),
+                chart.x(),
+                chart.y(),
+                chart.series().stream()
+                        .map(one -> one.form() == Form.STEP ? visible(chart, one) : one)
+                        .toList(),
+                chart.bands());
+    }
+
+    private static Series visible(Chart chart, Series curve) {
+        List<Point> steps = new ArrayList<>(curve.points());
+        double omitted = omitted(chart, curve);
+        steps.removeIf(
+                point -> (omitted > 0 && point.x() <= 0) || (chart.y().scale() == Scale.LOGARITHMIC && point.y() == 0));
+        if (omitted > 0 && !steps.isEmpty()) {
+            steps.add(0, Point.of(steps.get(0).x(), omitted));
+        }
+        return new Series(curve.name(), curve.form(), steps, curve.tone());
     }
 
     private static String missing(int bounds, int absent, int all, String noun) {

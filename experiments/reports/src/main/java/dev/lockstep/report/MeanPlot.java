@@ -1,6 +1,5 @@
 package dev.lockstep.report;
 
-import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.NumberFormats;
@@ -99,7 +98,7 @@ final class MeanPlot {
         }
         return lastNumeric(means)
                 .or(() -> varying(means).findFirst())
-                .orElse(Iterables.getFirst(means.labels(), Frame.SEED));
+                .orElse(means.labels().isEmpty() ? Frame.SEED : means.labels().get(0));
     }
 
     private static Optional<String> lastNumeric(Frame means) {

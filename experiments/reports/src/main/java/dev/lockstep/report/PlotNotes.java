@@ -2,10 +2,6 @@ package dev.lockstep.report;
 
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.page.Chart;
-import dev.lockstep.page.Form;
-import dev.lockstep.page.Point;
-import dev.lockstep.page.Scale;
-import dev.lockstep.page.Series;
 import dev.lockstep.sweep.ArmGrid;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -13,10 +9,8 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -52,6 +46,10 @@ final class PlotNotes {
         if (table.rows().stream().map(mark).allMatch(String::isEmpty)) {
             return List.of();
         }
+        String ofFirst = mark.apply(table.rows().get(0));
+        if (table.rows().stream().map(mark).allMatch(ofFirst::equals)) {
+            return List.of(ofFirst + ": everywhere");
+        }
         List<String> dropped = Frame.plus(WITHIN_RUN, Frame.SEED);
         Map<String, List<String>> cellsByMark = new LinkedHashMap<>();
         table.groupsWithout(dropped).forEach((key, rows) -> {
@@ -77,7 +75,7 @@ final class PlotNotes {
 
     private static String runs(String cell, Set<String> seeds, int all) {
         if (seeds.size() == all) {
-            return cell.isEmpty() ? "every run" : cell;
+            return cell.isEmpty() ? "the rows without a label" : cell;
         }
         String which = seeds.size() > MAX_SEEDS
                 ? NumberFormats.countedOf(seeds.size(), all, "seed")
@@ -95,45 +93,5 @@ final class PlotNotes {
                     default -> labels.get(i) + "=" + values.get(i);
                 })
                 .collect(Collectors.joining(", "));
-    }
-
-    /** Returns a note for each line of which a logarithmic axis omits something. The chart itself marks intervals on y that reach 0. */
-    static List<String> ofLogarithmicAxes(Chart chart) {
-        List<String> notes = new ArrayList<>();
-        for (Series series : chart.series()) {
-            List<Point> points = series.points().stream()
-                    .filter(point -> !Double.isNaN(point.y()))
-                    .toList();
-            boolean isDrawn = switch (series.form()) {
-                case LINE, BAND, POINTS, BARS, STACKED_BARS -> true;
-                default -> false;
-            };
-            if (chart.x().scale() == Scale.LOGARITHMIC && series.form() == Form.STEP) {
-                points.stream()
-                        .filter(point -> point.x() <= 0)
-                        .mapToDouble(Point::y)
-                        .max()
-                        .ifPresent(fraction -> notes.add(series.name() + ": the logarithmic x axis omits the "
-                                + NumberFormats.significant(100 * fraction, 3) + " % at or below 0."));
-            } else if (chart.x().scale() == Scale.LOGARITHMIC && isDrawn) {
-                omitted(series.name(), points, "x", Point::x).ifPresent(notes::add);
-            }
-            if (chart.y().scale() == Scale.LOGARITHMIC && isDrawn) {
-                omitted(series.name(), points, "y", Point::y).ifPresent(notes::add);
-            }
-        }
-        return notes;
-    }
-
-    private static Optional<String> omitted(
-            String line, List<Point> points, String axis, ToDoubleFunction<Point> coordinate) {
-        long count = points.stream()
-                .mapToDouble(coordinate)
-                .filter(value -> value <= 0)
-                .count();
-        return count == 0
-                ? Optional.empty()
-                : Optional.of(line + ": the logarithmic " + axis + " axis omits "
-                        + NumberFormats.countedOf(count, points.size(), "point") + ", at or below 0.");
     }
 }

@@ -212,6 +212,13 @@ class DataChartsTest {
     }
 
     @Test
+    void aVerdictOfEveryRowIsStatedOnce() {
+        Frame table = frame("nodes seed", marked(row("3 1", 1), "undecided"), marked(row("5 1", 1), "undecided"));
+
+        assertThat(over("nodes", table).problems()).containsExactly("undecided: everywhere");
+    }
+
+    @Test
     void aFailedSearchLeavesTheAxisOfLoadsNumeric() {
         Frame table = frame("protocol offered", row("raft 100", 1), marked(row("pbft ", GAP), "FAILED"));
         Plot plot = over("offered", table);
@@ -247,18 +254,44 @@ class DataChartsTest {
     }
 
     @Test
-    void aLogarithmicAxisCountsWhatItOmits() {
-        Plot line = over("loss", frame("loss seed", row("0 1", 1), row("1% 1", -1), row("2% 1", 0), row("3% 1", GAP)));
-        Plot steps =
-                DataCharts.cumulative(frame("seed", row("1", 0), row("2", 0), row("3", 0), row("4", 5)), List.of(P50));
+    void aLogarithmicAxisStatesTheFractionThatItOmits() {
+        Plot linear =
+                DataCharts.cumulative(frame("seed", row("1", -1), row("2", 0), row("3", 0), row("4", 5)), List.of(P50));
+        Plot plot = logarithmic(logarithmic(linear));
 
-        assertThat(logarithmic(logarithmic(line)).notes())
-                .containsExactly(
-                        "p50 latency: no value at loss=3%.",
-                        "p50 latency: the logarithmic x axis omits 1 of 3 points, at or below 0.",
-                        "p50 latency: the logarithmic y axis omits 2 of 3 points, at or below 0.");
-        assertThat(logarithmic(steps).notes())
-                .containsExactly("p50 latency: the logarithmic x axis omits the 75 % at or below 0.");
+        assertThat(linear.notes()).isEmpty();
+        assertThat(plot.notes()).containsExactly("p50 latency: the logarithmic axis omits the 75 % at or below zero.");
+        assertThat(points(plot, "p50 latency", Form.STEP)).containsExactly(Point.of(5, 0.75), Point.of(5, 1));
+    }
+
+    @Test
+    void aSavedFigureNotesZerosOnALogarithmicAxis(@TempDir Path directory) throws IOException {
+        Path file = directory.resolve("zero.svg");
+        new Figure(over("nodes", frame("nodes seed", row("3 1", 0), row("5 1", 2))))
+                .logY()
+                .save(file);
+
+        assertThat(Files.readString(file)).contains("logarithmic axis omits");
+    }
+
+    @Test
+    void aValueBetweenTwoGapsOfALongLineIsVisible(@TempDir Path directory) throws IOException {
+        Frame.Row[] rows = IntStream.range(0, 50)
+                .mapToObj(i -> row(i + " 1", i == 20 || i > 40 ? 1 : GAP))
+                .toArray(Frame.Row[]::new);
+        Path file = directory.resolve("lone.svg");
+        new Figure(over("p", frame("p seed", rows))).save(file);
+
+        assertThat(Files.readString(file)).containsOnlyOnce(" r=\"2\"");
+    }
+
+    @Test
+    void aBandDoesNotBridgeAGap(@TempDir Path directory) throws IOException {
+        Estimate mean = new Estimate(2, 5, 1.0, 1.0);
+        Path file = directory.resolve("band.svg");
+        new Figure(over("p", frame("p", row("1", mean), row("2", mean), row("3", GAP), row("4", mean)))).save(file);
+
+        assertThat(Files.readString(file)).containsOnlyOnce("<polygon");
     }
 
     @Test
@@ -268,6 +301,7 @@ class DataChartsTest {
 
         assertThat(points(plot, "p50 latency", Form.STEP))
                 .containsExactly(Point.of(2, 0), Point.of(2, 0.4), Point.of(7, 0.6));
+        assertThat(plot.chart().y().categories()).containsExactly("0.0", "1.0");
         assertThat(plot.notes())
                 .containsExactly(
                         "p50 latency ends below 1: only a lower bound in 1 of 5 runs, and no value in 1 of 5 runs.");
