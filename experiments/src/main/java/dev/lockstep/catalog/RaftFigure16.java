@@ -4,14 +4,25 @@ import dev.lockstep.catalog.Figure16Curve.Graph;
 import dev.lockstep.catalog.support.CatalogEntries;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.experiment.Figure;
+import dev.lockstep.protocol.Metric;
 import dev.lockstep.raft.RaftOptions;
+import dev.lockstep.report.DataCharts;
+import dev.lockstep.report.Frame;
 import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.ExperimentSession;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.store.AtomicFiles;
+import dev.lockstep.sweep.ArmGrid;
+import dev.lockstep.sweep.Measured;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Figure 16 of the Raft paper: the time without a leader after a crash, by randomness of the election timeout (upper
@@ -29,6 +40,9 @@ public final class RaftFigure16 implements CatalogEntry {
 
     /** A tenth of the trials is enough to show that no leader is elected. */
     private static final int FIXED_TIMEOUT_TRIAL_DIVISOR = 10;
+
+    private static final Metric WITHOUT_LEADER =
+            Metric.millis("timeWithoutLeaderMillis", "The time from the crash of the leader to the next election.");
 
     static final List<Figure16Curve> CURVES = List.of(
             Figure16Curve.of(Graph.RANDOMNESS, 150, 150),
@@ -79,9 +93,7 @@ public final class RaftFigure16 implements CatalogEntry {
         if (!(session.scenario().options() instanceof RaftOptions options)) {
             throw new InvalidInputException("protocol=" + session.scenario().protocol() + " must be raft");
         }
-        Charts charts = new Charts(
-                new CumulativeChart("Randomness of timeouts").between(50, 10_000),
-                new CumulativeChart("Scale of timeouts").between(5, 1_000));
+        Map<Graph, List<Frame.Row>> graphs = new EnumMap<>(Graph.class);
         List<Figure16Report.Line> lines = new ArrayList<>();
         for (Figure16Curve curve : CURVES) {
             int count = curve.isWithoutRandomness()
@@ -92,16 +104,24 @@ public final class RaftFigure16 implements CatalogEntry {
                     .build();
             ElectionTrials trials = ElectionTrials.run(session, scenario, setup, count);
             lines.add(Figure16Report.Line.of(curve, trials));
-            charts.of(curve.graph())
-                    .add(
-                            curve.label(),
-                            trials.millis(),
-                            trials.results().size(),
-                            scenario.duration().toMillis());
+            graphs.computeIfAbsent(curve.graph(), first -> new ArrayList<>()).addAll(rows(curve, trials));
         }
         Figure16Report report = new Figure16Report(session.scenario().name(), setup, session.seed(), lines);
         print(session, report);
-        session.folder().ifPresent(folder -> write(folder, report, charts));
+        session.folder().ifPresent(folder -> write(folder, report, graphs));
+    }
+
+    /** Returns a row for each trial. Those that elected no leader have no value, so their curve ends below 1. */
+    private static List<Frame.Row> rows(Figure16Curve curve, ElectionTrials trials) {
+        List<Frame.Row> rows = new ArrayList<>();
+        for (int i = 0; i < trials.results().size(); i++) {
+            Measured millis = i < trials.millis().length ? Measured.of(trials.millis()[i]) : null;
+            rows.add(new Frame.Row(
+                    List.of(curve.label(), String.valueOf(i)),
+                    Collections.<@Nullable Record>singletonList(millis),
+                    ""));
+        }
+        return rows;
     }
 
     private static void print(ExperimentSession session, Figure16Report report) {
@@ -121,17 +141,15 @@ public final class RaftFigure16 implements CatalogEntry {
         session.out().println("Consensus Algorithm (USENIX ATC 2014, extended version), section 9.3 and Figure 16");
     }
 
-    private static void write(Path folder, Figure16Report report, Charts charts) {
+    private static void write(Path folder, Figure16Report report, Map<Graph, List<Frame.Row>> graphs) {
         AtomicFiles.write(
                 folder.resolve("figure-16.json"), LockstepMapper.json().write(report) + "\n");
-        charts.randomness.write(folder.resolve("figure-16-randomness.png"));
-        charts.scale.write(folder.resolve("figure-16-scale.png"));
-    }
-
-    private record Charts(CumulativeChart randomness, CumulativeChart scale) {
-
-        CumulativeChart of(Graph graph) {
-            return graph == Graph.RANDOMNESS ? randomness : scale;
-        }
+        graphs.forEach((graph, rows) -> {
+            Frame table = Frame.of(List.of(ArmGrid.ARM, Frame.SEED), List.of(WITHOUT_LEADER), rows);
+            new Figure(DataCharts.cumulative(table, table.metrics()))
+                    .logX()
+                    .titles("time without leader (ms)", "fraction of trials")
+                    .save(folder.resolve("figure-16-" + graph.name().toLowerCase(Locale.ROOT) + ".png"));
+        });
     }
 }

@@ -25,9 +25,6 @@ public record NumericAxis(String path, String unit, Map<String, Double> numbers)
             Pattern.compile("(-?\\d+(?:\\.\\d+)?(?:[eE][+-]?\\d+)?)[\\s\\p{Z}]{0,9}([A-Za-z%]*)");
     private static final String MILLIS = "ms";
 
-    /** The ratio of largest to smallest value at which a logarithmic scale is used. */
-    private static final double LOG_SCALE_RATIO = 8;
-
     public NumericAxis {
         numbers = ImmutableMap.copyOf(numbers);
     }
@@ -81,11 +78,9 @@ public record NumericAxis(String path, String unit, Map<String, Double> numbers)
         return List.copyOf(numbers.keySet());
     }
 
-    /** Returns whether the axis should be drawn on a logarithmic scale. */
+    /** Returns whether a page draws the axis on a logarithmic scale: its values span a factor of 100, in uneven steps. */
     public boolean isLogarithmic() {
-        List<Double> sorted = List.copyOf(numbers.values());
-        double min = sorted.get(0);
-        return min > 0 && (isNodeCount() || sorted.get(sorted.size() - 1) >= LOG_SCALE_RATIO * min);
+        return LogScale.suits(numbers.values(), false);
     }
 
     private boolean isNodeCount() {

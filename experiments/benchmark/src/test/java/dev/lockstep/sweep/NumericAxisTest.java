@@ -39,10 +39,12 @@ class NumericAxisTest {
     }
 
     @Test
-    void nodesAndWhatSpansAFactorOfEightAreRatios() {
-        assertThat(axis("nodes=4,7").isLogarithmic()).isTrue();
-        assertThat(axis("clients=1,8").isLogarithmic()).isTrue();
-        assertThat(axis("clients=1,7").isLogarithmic()).isFalse();
+    void onlyUnevenValuesThatSpanAFactorOfOneHundredAreRatios() {
+        assertThat(axis("nodes=4,7,10,13").isLogarithmic()).isFalse();
+        assertThat(axis("nodes=4,40,400").isLogarithmic()).isTrue();
+        assertThat(axis("clients=1,8,64").isLogarithmic()).isFalse();
+        assertThat(axis("clients=1,100,200").isLogarithmic()).isFalse();
+        assertThat(axis("timeout=10ms,100ms,1s").isLogarithmic()).isTrue();
         assertThat(axis("network.loss=0,0.1").isLogarithmic()).isFalse();
     }
 

@@ -2,7 +2,6 @@ package dev.lockstep.report;
 
 import dev.lockstep.comparison.ArmComparison;
 import dev.lockstep.comparison.Difference;
-import dev.lockstep.metric.MetricLabel;
 import dev.lockstep.page.Block;
 import dev.lockstep.page.Chart;
 import dev.lockstep.page.ChartAxis;
@@ -58,7 +57,7 @@ final class ArmCharts {
             if (constant.isPresent()) {
                 charts.add(constant.get());
             } else if (over.isPresent()) {
-                charts.addAll(lines(labels.of(measure), means, over.get()));
+                charts.addAll(lines(measure, means, over.get()));
             } else {
                 charts.add(bars(measure, means));
             }
@@ -79,30 +78,31 @@ final class ArmCharts {
     private Block bars(String measure, List<Mean> means) {
         Map<String, Estimate> byName = new LinkedHashMap<>();
         means.forEach(mean -> byName.put(mean.name(), mean.value()));
-        return SweepCharts.bars(labels.of(measure), byName)
+        return PageCharts.bars(labels.of(measure), byName)
                 .orElse(new Prose("No chart of " + labels.title(measure) + ": it would have " + means.size()
                         + " bars. See the table."));
     }
 
-    private static List<Chart> lines(MetricLabel measure, List<Mean> means, NumericAxis axis) {
-        AxisLines all = new AxisLines(measure, axis);
-        Map<String, AxisLines> byOthers = new LinkedHashMap<>();
+    private List<Chart> lines(String measure, List<Mean> means, NumericAxis axis) {
+        List<PageCharts.Mean> all = new ArrayList<>();
+        Map<String, List<PageCharts.Mean>> byOthers = new LinkedHashMap<>();
         for (Mean mean : means) {
             String others = mean.others(axis.path());
             String value = mean.cell().getOrDefault(axis.path(), "");
-            all.add(others.isEmpty() ? mean.arm() : mean.arm() + ", " + others, value, mean.value());
-            byOthers.computeIfAbsent(others, name -> new AxisLines(measure, axis))
-                    .add(mean.arm(), value, mean.value());
+            all.add(new PageCharts.Mean(
+                    others.isEmpty() ? mean.arm() : mean.arm() + ", " + others, value, mean.value()));
+            byOthers.computeIfAbsent(others, name -> new ArrayList<>())
+                    .add(new PageCharts.Mean(mean.arm(), value, mean.value()));
         }
-        if (means.stream()
-                        .map(mean -> List.of(mean.arm(), mean.others(axis.path())))
-                        .distinct()
-                        .count()
-                <= MAX_LINES) {
-            return List.of(all.chart(""));
+        String title = labels.title(measure) + " by " + axis.path();
+        ChartAxis y = labels.axis(
+                measure, means.stream().map(mean -> mean.value().mean()).toList());
+        if (all.stream().map(PageCharts.Mean::series).distinct().count() <= MAX_LINES) {
+            return List.of(PageCharts.lines(title, axis, y, all));
         }
         List<Chart> charts = new ArrayList<>();
-        byOthers.forEach((others, lines) -> charts.add(lines.chart(others)));
+        byOthers.forEach((others, lines) ->
+                charts.add(PageCharts.lines(others.isEmpty() ? title : title + ", " + others, axis, y, lines)));
         return charts;
     }
 

@@ -5,6 +5,7 @@ import dev.lockstep.analysis.Questions;
 import dev.lockstep.analysis.SweepAnalysis;
 import dev.lockstep.node.Internal;
 import dev.lockstep.runlog.RunLog;
+import dev.lockstep.runlog.RunValues;
 import dev.lockstep.sweep.CellColumns;
 import dev.lockstep.sweep.SweepExecution;
 import dev.lockstep.sweep.SweepMetrics;
@@ -17,10 +18,15 @@ import java.util.List;
  *
  * @param measures the requested metrics; empty for the defaults
  * @param analysis the requested additional analyses
+ * @param firstRuns the runs whose distribution the page shows, if there is one cell
  */
 @Internal
-public record GridOutput(SweepExecution execution, List<String> measures, SweepAnalysis analysis)
+public record GridOutput(SweepExecution execution, List<String> measures, SweepAnalysis analysis, RunValues firstRuns)
         implements SweepOutput {
+
+    public GridOutput(SweepExecution execution, List<String> measures, SweepAnalysis analysis) {
+        this(execution, measures, analysis, new RunValues());
+    }
 
     /** Creates an output without additional analyses. */
     public GridOutput(SweepExecution execution, List<String> measures) {
@@ -30,6 +36,10 @@ public record GridOutput(SweepExecution execution, List<String> measures, SweepA
     @Override
     public void completed(SweepRun run) {
         analysis.completed(run);
+        if (execution.plan().varying().isEmpty() && firstRuns.runs().size() < SeedCharts.MAX_SEEDS) {
+            firstRuns.add(
+                    run.cell(), run.result(), RunValues.verdict(run.result().status()));
+        }
     }
 
     @Override
@@ -54,6 +64,7 @@ public record GridOutput(SweepExecution execution, List<String> measures, SweepA
                         execution.workers(),
                         wallSeconds,
                         execution.totalCpuSeconds())
-                .with(analysis);
+                .with(analysis)
+                .withDistributionOf(firstRuns);
     }
 }

@@ -4,7 +4,6 @@ import dev.lockstep.metric.MetricLabel;
 import dev.lockstep.page.Block;
 import dev.lockstep.page.Chart;
 import dev.lockstep.page.ChartAxis;
-import dev.lockstep.page.Form;
 import dev.lockstep.page.HeatMap;
 import dev.lockstep.page.Multiples;
 import dev.lockstep.page.Prose;
@@ -22,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -38,9 +38,6 @@ final class SweepCharts {
 
     /** More lines are split into several charts, if another parameter can separate them. */
     private static final int MAX_LINES_PER_PANEL = 6;
-
-    /** A chart with more bars is unreadable. */
-    private static final int MAX_BARS = 40;
 
     /** Means that differ only by noise spread over about two half-widths, which is then a quarter of the colour scale. */
     private static final int HALF_WIDTHS_PER_SCALE = 8;
@@ -106,22 +103,7 @@ final class SweepCharts {
     private Optional<Block> bars(String measure, List<CellResult> cells) {
         Map<String, Estimate> means = new LinkedHashMap<>();
         cells.forEach(cell -> means.put(CellNames.inChart(cell.cell(), axes), estimate(cell, measure)));
-        return bars(labels.of(measure), means);
-    }
-
-    /** Returns a bar for each mean, or empty if there are too many. */
-    static Optional<Block> bars(MetricLabel measure, Map<String, Estimate> means) {
-        if (means.size() > MAX_BARS) {
-            return Optional.empty();
-        }
-        List<String> names = List.copyOf(means.keySet());
-        MeanSeries bars = MeanSeries.horizontal(Form.BARS);
-        means.forEach((name, mean) -> bars.add(measure.text(), names.indexOf(name), mean));
-        return Optional.of(Chart.of(
-                measure.title(),
-                ChartAxis.linear(measure.text(), measure.unit()),
-                ChartAxis.categories("", names),
-                bars.series()));
+        return PageCharts.bars(labels.of(measure), means);
     }
 
     private Optional<Block> lines(String measure, List<CellResult> cells, NumericAxis axis) {
@@ -131,14 +113,24 @@ final class SweepCharts {
         others.removeAll(ofLines);
         if (combinations(ofLines) > MAX_LINES || combinations(others) > MAX_PANELS) {
             return Optional.empty();
-        } else if (others.isEmpty()) {
-            return Optional.of(lines(measure, cells, axis, ofLines).chart(""));
         }
+        String title = labels.title(measure) + " by " + axis.path();
+        // one scale for all panels, so that they can be compared
+        ChartAxis y = axis(measure, cells);
         List<Chart> charts = new ArrayList<>();
-        panels(cells, others)
-                .forEach((name, within) ->
-                        charts.add(lines(measure, within, axis, ofLines).titled(name)));
-        return Optional.of(new Multiples(labels.title(measure) + " by " + axis.path(), charts));
+        panels(result.cells(), others).forEach((name, within) -> {
+            List<PageCharts.Mean> means = means(measure, within, axis, ofLines);
+            if (!means.isEmpty()) {
+                charts.add(PageCharts.lines(others.isEmpty() ? title : name, axis, y, means));
+            }
+        });
+        return Optional.of(others.isEmpty() ? charts.get(0) : new Multiples(title, charts));
+    }
+
+    private ChartAxis axis(String measure, List<CellResult> cells) {
+        return labels.axis(
+                measure,
+                cells.stream().map(cell -> estimate(cell, measure).mean()).toList());
     }
 
     /** Selects the parameters whose values are the lines of a chart. The others get a panel for each combination. */
@@ -163,38 +155,35 @@ final class SweepCharts {
                         cell -> CellNames.text(cell.cell(), axes), LinkedHashMap::new, Collectors.toList()));
     }
 
-    /** Returns one line for each combination of the {@code others} parameters. */
-    private AxisLines lines(String measure, List<CellResult> cells, NumericAxis axis, List<Axis> others) {
-        AxisLines lines = new AxisLines(labels.of(measure), axis);
-        for (CellResult cell : cells) {
-            String value = cell.cell().parameters().getOrDefault(axis.path(), "");
-            String name = others.isEmpty() ? cell.cell().scenario().protocol() : CellNames.inChart(cell.cell(), others);
-            lines.add(name, value, estimate(cell, measure));
-        }
-        return lines;
+    /** Returns a line for each combination of the {@code others} parameters that has a value. A cell without one is a gap. */
+    private static List<PageCharts.Mean> means(
+            String measure, List<CellResult> cells, NumericAxis axis, List<Axis> others) {
+        List<PageCharts.Mean> means = cells.stream()
+                .map(cell -> new PageCharts.Mean(
+                        others.isEmpty() ? cell.cell().scenario().protocol() : CellNames.inChart(cell.cell(), others),
+                        cell.cell().parameters().getOrDefault(axis.path(), ""),
+                        cell.measures().get(measure)))
+                .toList();
+        Set<String> drawn = means.stream()
+                .filter(mean -> mean.estimate() != null)
+                .map(PageCharts.Mean::series)
+                .collect(Collectors.toSet());
+        return means.stream().filter(mean -> drawn.contains(mean.series())).toList();
     }
 
     /** Returns a scatter plot for each numeric parameter, with a point per cell. */
     private Block points(String measure, List<CellResult> cells) {
+        List<Axis> colours = axes.stream().filter(CellNames::selectsColour).toList();
+        ChartAxis y = axis(measure, cells);
         List<Chart> charts = new ArrayList<>();
         for (Axis axis : axes) {
-            NumericAxis.of(axis).ifPresent(numbers -> {
-                MeanSeries points = MeanSeries.vertical(Form.POINTS);
-                for (CellResult cell : cells) {
-                    String protocol = CellNames.inChart(
-                            cell.cell(),
-                            axes.stream().filter(CellNames::selectsColour).toList());
-                    points.add(
-                            protocol.isEmpty() ? labels.of(measure).text() : protocol,
-                            numbers.number(text(cell.cell().parameters(), axis)),
-                            estimate(cell, measure));
-                }
-                charts.add(Chart.of(
-                        axis.path(),
-                        ChartAxis.linear(axis.path(), numbers.unit()),
-                        labels.axis(measure),
-                        points.series()));
-            });
+            List<PageCharts.Mean> means = cells.stream()
+                    .map(cell -> new PageCharts.Mean(
+                            colours.isEmpty() ? labels.of(measure).text() : CellNames.inChart(cell.cell(), colours),
+                            text(cell.cell().parameters(), axis),
+                            estimate(cell, measure)))
+                    .toList();
+            NumericAxis.of(axis).ifPresent(x -> charts.add(PageCharts.points(axis.path(), x, y, means)));
         }
         return new Multiples(labels.title(measure) + " by each parameter", charts);
     }

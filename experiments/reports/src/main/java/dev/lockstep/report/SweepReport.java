@@ -4,17 +4,22 @@ import dev.lockstep.analysis.Precision;
 import dev.lockstep.analysis.SweepAnalysis;
 import dev.lockstep.comparison.ControlComparison;
 import dev.lockstep.node.Internal;
+import dev.lockstep.page.Block;
 import dev.lockstep.runlog.RunLog;
+import dev.lockstep.runlog.RunValues;
 import dev.lockstep.sweep.CellResult;
 import dev.lockstep.sweep.FailedRun;
+import dev.lockstep.sweep.Measured;
 import dev.lockstep.sweep.SweepMetrics;
 import dev.lockstep.sweep.SweepResult;
 import dev.lockstep.threshold.Thresholds;
 import java.io.PrintStream;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +33,7 @@ public final class SweepReport {
     private final double totalCpuSeconds;
     private @Nullable SweepAnalysis analysis;
     private List<String> precision = List.of();
+    private RunValues firstRuns = new RunValues();
 
     /**
      * Creates a report.
@@ -57,6 +63,12 @@ public final class SweepReport {
         return this;
     }
 
+    /** Shows the distribution of these runs, which are of the only cell, on the page. */
+    SweepReport withDistributionOf(RunValues runs) {
+        firstRuns = runs;
+        return this;
+    }
+
     /** Prints the verdict, the table, and the cost of the sweep. */
     public void print(PrintStream out) {
         alone(Thresholds.none()).print(out);
@@ -72,7 +84,9 @@ public final class SweepReport {
 
     Outcome outcome(RunLog log) {
         MetricLabels labels = new MetricLabels(result.metrics());
-        Report details = new Report(Report.RESULT).charts(() -> new SweepCharts(result, labels).of(measures));
+        Report details = new Report(Report.RESULT)
+                .charts(() -> new SweepCharts(result, labels).of(measures))
+                .charts(() -> distributions(labels));
         Outcome outcome = new Outcome("Sweep of " + CellNames.title(result.plan()), details).json(this::toJson);
         Optional<ComparisonReport> control = Optional.ofNullable(analysis)
                 .flatMap(SweepAnalysis::differences)
@@ -93,6 +107,12 @@ public final class SweepReport {
         details.section("Metrics").charts(() -> measures.isEmpty() ? List.of() : List.of(labels.glossary(measures)));
         details.gap().cost(SweepLines.costFacts("sweep", result, workers, wallSeconds, totalCpuSeconds));
         return outcome;
+    }
+
+    private List<Block> distributions(MetricLabels labels) {
+        List<Function<String, @Nullable Measured>> runs = new ArrayList<>();
+        firstRuns.runs().forEach(run -> runs.add(run::get));
+        return hasOnlyFailures(result) ? List.of() : SeedCharts.of(labels, measures, runs, result.runs());
     }
 
     private List<String> controlWarnings() {

@@ -5,6 +5,7 @@ import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.MetricValues;
 import dev.lockstep.metric.MixedPeriods;
 import dev.lockstep.node.Internal;
+import dev.lockstep.page.Block;
 import dev.lockstep.page.Chart;
 import dev.lockstep.page.ChartAxis;
 import dev.lockstep.page.Fact;
@@ -64,7 +65,8 @@ public record TrialsSummary(@Nullable Scenario scenario, TrialsReport report, Li
         Outcome outcome = new Outcome(report.scenario(), details).fingerprint(report.fingerprint());
         Map<String, String> worstSeeds = WorstSeeds.of(results, metrics);
         if (report.failedTrials() == 0) {
-            addAnswer(outcome.summary(), metrics, worstSeeds);
+            List<String> shown = addAnswer(outcome.summary(), metrics, worstSeeds);
+            details.highlights(() -> distributions(labels, shown));
         }
         details.section("Metrics")
                 .table(
@@ -99,7 +101,8 @@ public record TrialsSummary(@Nullable Scenario scenario, TrialsReport report, Li
         return content.with(log, hasFailed ? Verdicts.failed("") : Verdicts.of(checks(), "trials"), lines);
     }
 
-    private void addAnswer(Summary summary, MetricRegistry metrics, Map<String, String> worstSeeds) {
+    /** Returns the names of the metrics in the answer. */
+    private List<String> addAnswer(Summary summary, MetricRegistry metrics, Map<String, String> worstSeeds) {
         Map<String, Spread> shown = new LinkedHashMap<>(report.measured());
         if (shown.isEmpty()) {
             RunHeadlines.names(metrics, report.measures().keySet())
@@ -146,6 +149,25 @@ public record TrialsSummary(@Nullable Scenario scenario, TrialsReport report, Li
         });
         summary.showing(List.copyOf(shown.keySet())).answer(table).answer(EstimateText.legend(means));
         summary.answer(MixedPeriods.legend(metrics, shown.keySet()));
+        return List.copyOf(shown.keySet());
+    }
+
+    /** The experiment's own metrics are in no run, and have charts by percentile instead. */
+    private List<Block> distributions(MetricLabels labels, List<String> shown) {
+        List<String> names = shown.stream()
+                .filter(name -> !report.measured().containsKey(name))
+                .toList();
+        List<Function<String, @Nullable Measured>> runs = new ArrayList<>();
+        for (RunResult result : results.subList(0, Math.min(results.size(), SeedCharts.MAX_SEEDS))) {
+            Map<String, Measured> values = new LinkedHashMap<>();
+            MetricValues.of(result).forEach((name, value) -> {
+                if (names.contains(name)) {
+                    values.put(name, Measured.of(value));
+                }
+            });
+            runs.add(values::get);
+        }
+        return SeedCharts.of(labels, names, runs, results.size());
     }
 
     /** Returns the values of the headline metrics with their marks, which a {@link Spread} lacks. */

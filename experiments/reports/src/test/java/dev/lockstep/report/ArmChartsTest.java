@@ -24,7 +24,7 @@ class ArmChartsTest {
         List<Chart> charts = charts("0,0.01,0.02");
         assertThat(charts).hasSize(1);
         assertThat(charts.get(0).title()).isEqualTo("messages sent by nodes");
-        assertThat(charts.get(0).x().scale()).isEqualTo(Scale.LOGARITHMIC);
+        assertThat(charts.get(0).x().scale()).isEqualTo(Scale.LINEAR);
         assertThat(charts.get(0).x().categories()).containsExactly("4.0", "16.0");
         assertThat(charts.get(0).series()).hasSize(6);
         Series first = charts.get(0).series().get(0);

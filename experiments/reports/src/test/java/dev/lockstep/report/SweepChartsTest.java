@@ -7,9 +7,12 @@ import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.page.Block;
 import dev.lockstep.page.Chart;
 import dev.lockstep.page.HeatMap;
+import dev.lockstep.page.Multiples;
 import dev.lockstep.page.Page;
 import dev.lockstep.page.PageFile;
+import dev.lockstep.page.Point;
 import dev.lockstep.page.Prose;
+import dev.lockstep.page.Scale;
 import dev.lockstep.page.Section;
 import dev.lockstep.page.Series;
 import dev.lockstep.scenario.Scenario;
@@ -20,8 +23,10 @@ import dev.lockstep.sweep.SweepResult;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -101,14 +106,59 @@ class SweepChartsTest {
                 .containsExactly(new Prose("No chart of p99 latency (ms): every value is 1."));
     }
 
+    @Test
+    void quadraticGrowthHasLinearAxes() {
+        assertThat(charts(BASE.vary("nodes", 4, 7, 10, 13), cell -> exactly(2 * Math.pow(4 + 3 * cell, 2))))
+                .singleElement()
+                .isInstanceOfSatisfying(
+                        Chart.class,
+                        chart -> assertThat(List.of(chart.x().scale(), chart.y().scale()))
+                                .containsOnly(Scale.LINEAR));
+    }
+
+    @Test
+    void allPanelsHaveTheScaleThatSuitsTheirValuesTogether() {
+        Experiment grid =
+                BASE.vary("network.loss", 0, 0.1, 0.2).vary("clients", 0, 1, 2).vary("nodes", 3, 5);
+
+        assertThat(charts(grid, cell -> exactly(cell == 0 ? 1_000 : cell)))
+                .singleElement()
+                .isInstanceOfSatisfying(
+                        Multiples.class,
+                        panels -> assertThat(panels.panels())
+                                .hasSize(3)
+                                .allMatch(panel -> ((Chart) panel).y().scale() == Scale.LOGARITHMIC));
+    }
+
+    @Test
+    void aCellWithoutAValueInterruptsItsLine() {
+        assertThat(charts(BASE.vary("nodes", 3, 5, 7), cell -> cell == 1 ? null : mean(cell)))
+                .singleElement()
+                .isInstanceOfSatisfying(
+                        Chart.class,
+                        chart -> assertThat(chart.series().get(0).points())
+                                .map(Point::y)
+                                .containsExactly(10.0, Double.NaN, 12.0));
+    }
+
+    private static Estimate exactly(double mean) {
+        return new Estimate(2, mean, 0.0, 0.0);
+    }
+
     private static Estimate mean(int cell) {
         return new Estimate(2, 10 + cell, 1.0, 1.0);
     }
 
-    private static List<Block> charts(Experiment grid, IntFunction<Estimate> means) {
+    private static List<Block> charts(Experiment grid, IntFunction<@Nullable Estimate> means) {
         SweepPlan plan = grid.run().sweep().plan();
         List<CellResult> cells = plan.cells().stream()
-                .map(cell -> new CellResult(cell, 2, 0, Map.of(METRIC, means.apply(cell.index()))))
+                .map(cell -> new CellResult(
+                        cell,
+                        2,
+                        0,
+                        Optional.ofNullable(means.apply(cell.index()))
+                                .map(mean -> Map.of(METRIC, mean))
+                                .orElse(Map.of())))
                 .toList();
         SweepResult sweep = new SweepResult(plan, plan.runs(), cells, 0, List.of(), "", 0);
         return new SweepCharts(sweep, new MetricLabels(MetricRegistry.common())).of(List.of(METRIC));

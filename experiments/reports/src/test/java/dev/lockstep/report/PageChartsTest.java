@@ -1,0 +1,90 @@
+package dev.lockstep.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.collect.ImmutableMap;
+import dev.lockstep.metric.MetricLabel;
+import dev.lockstep.page.Chart;
+import dev.lockstep.page.ChartAxis;
+import dev.lockstep.page.Form;
+import dev.lockstep.page.Point;
+import dev.lockstep.page.Scale;
+import dev.lockstep.page.Series;
+import dev.lockstep.protocol.Metric;
+import dev.lockstep.sweep.Axis;
+import dev.lockstep.sweep.Estimate;
+import dev.lockstep.sweep.Measured;
+import dev.lockstep.sweep.NumericAxis;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+class PageChartsTest {
+
+    private static final NumericAxis TIMEOUTS =
+            NumericAxis.of(Axis.parse("timeout=10ms,1s,3s")).orElseThrow();
+    private static final ChartAxis Y = ChartAxis.linear("messages", "");
+    private static final Estimate MEAN = new Estimate(2, 10, 1.0, 1.0);
+    private static final Estimate BOUND = MEAN.marked(Estimate.Bound.LOWER, null);
+
+    @Test
+    void barsAreHorizontalAndMarkedEvenIfTheirNamesAreNumbers() {
+        Chart chart = (Chart) PageCharts.bars(new MetricLabel("messages", ""), ImmutableMap.of("3s", MEAN, "1s", BOUND))
+                .orElseThrow();
+
+        assertThat(chart.y().categories()).containsExactly("3s", "1s");
+        assertThat(chart.series())
+                .containsExactly(
+                        new Series("messages", Form.BARS, List.of(new Point(10, 0, 9.0, 11.0), Point.of(10, 1))),
+                        new Series("messages", Form.LOWER_BOUNDS, List.of(Point.of(10, 1))));
+    }
+
+    @Test
+    void aLineWithSomeValuesOfAParameterHasTheUnitAndScaleOfAll() {
+        Chart chart = PageCharts.lines(
+                "",
+                TIMEOUTS,
+                Y,
+                List.of(new PageCharts.Mean("raft", "3s", MEAN), new PageCharts.Mean("raft", "1s", MEAN)));
+
+        assertThat(chart.x()).isEqualTo(ChartAxis.logarithmic("timeout", "ms").withTicks(List.of(10, 1_000, 3_000)));
+        assertThat(chart.series().get(0).points()).map(Point::x).containsExactly(1_000.0, 3_000.0);
+    }
+
+    @Test
+    void aScatterPlotHasEveryCellWithItsMark() {
+        Chart chart = PageCharts.points(
+                "",
+                TIMEOUTS,
+                Y,
+                List.of(new PageCharts.Mean("raft", "1s", MEAN), new PageCharts.Mean("raft", "1s", BOUND)));
+
+        assertThat(chart.series()).map(Series::form).containsExactly(Form.POINTS, Form.LOWER_BOUNDS);
+        assertThat(chart.series().get(0).points()).hasSize(2);
+    }
+
+    @Test
+    void aWideTimelineIsLogarithmicUnlessItIsOfAFraction() {
+        assertThat(timeline(Metric.millis("waitMillis", "")).y().scale()).isEqualTo(Scale.LOGARITHMIC);
+        assertThat(timeline(Metric.millis("waitMillis", "")).x().scale()).isEqualTo(Scale.LINEAR);
+        assertThat(timeline(Metric.fraction("reached", "")).y().scale()).isEqualTo(Scale.LINEAR);
+    }
+
+    private static Chart timeline(Metric metric) {
+        List<Frame.Row> rows = IntStream.range(0, 4)
+                .mapToObj(i -> new Frame.Row(
+                        List.of("1", String.valueOf(i), String.valueOf(i + 1)),
+                        List.<@Nullable Record>of(Measured.of(Math.pow(10, i - 3))),
+                        ""))
+                .toList();
+        return DataCharts.page(Frame.of(List.of(Frame.SEED, Frame.FROM, Frame.UNTIL), List.of(metric), rows))
+                .sections()
+                .stream()
+                .flatMap(section -> section.blocks().stream())
+                .filter(Chart.class::isInstance)
+                .map(Chart.class::cast)
+                .findFirst()
+                .orElseThrow();
+    }
+}
