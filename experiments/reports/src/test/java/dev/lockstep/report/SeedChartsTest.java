@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class SeedChartsTest {
 
-    private static final Scenario RAFT = Scenario.fromYaml("{protocol: raft, nodes: 3, clients: 1, duration: 1s}");
+    private static final Scenario RAFT = Scenario.fromYaml("{protocol: raft, nodes: 3, clients: 1, duration: 1500ms}");
     private static final String HEADING = "Cumulative distribution over 5 seeds";
 
     @TempDir

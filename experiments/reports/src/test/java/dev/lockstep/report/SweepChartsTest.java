@@ -118,8 +118,9 @@ class SweepChartsTest {
 
     @Test
     void allPanelsHaveTheScaleThatSuitsTheirValuesTogether() {
-        Experiment grid =
-                BASE.vary("network.loss", 0, 0.1, 0.2).vary("clients", 0, 1, 2).vary("nodes", 3, 5);
+        Experiment grid = BASE.vary("network.loss", 0, 0.1, 0.2)
+                .vary("duration", "1ms", "2ms", "3ms")
+                .vary("nodes", 3, 5);
 
         assertThat(charts(grid, cell -> exactly(cell == 0 ? 1_000 : cell)))
                 .singleElement()
