@@ -1,6 +1,7 @@
 package dev.lockstep.report;
 
 import com.google.common.collect.Lists;
+import dev.lockstep.data.NumberFormats;
 import dev.lockstep.metric.MetricLabel;
 import dev.lockstep.page.Block;
 import dev.lockstep.page.Chart;
@@ -76,23 +77,36 @@ final class PageCharts {
                 series(bars, Mean::place))));
     }
 
-    /** Returns the chart of a metric of a table as a page shows it. */
-    static Chart of(Chart chart, Metric metric) {
+    /** Returns the chart of the means of a metric of a table. Time is always linear. */
+    static Chart of(Frame table, Metric metric) {
+        Chart chart = DataCharts.over(table.means(), null, List.of(metric)).chart();
         if (chart.x().hasCategories()) {
             return horizontal(chart);
-        } else if (chart.y().hasCategories()) {
-            return chart;
         }
-        List<Double> values = chart.series().stream()
-                .flatMap(one -> one.points().stream())
-                .map(Point::y)
-                .toList();
+        List<Point> points =
+                chart.series().stream().flatMap(one -> one.points().stream()).toList();
         return new Chart(
                 chart.title(),
-                scaled(chart.x(), Lists.transform(chart.x().categories(), Double::valueOf), false),
-                scaled(chart.y(), values, metric.unit() == Metric.Unit.FRACTION),
+                table.labels().contains(Frame.FROM)
+                        ? chart.x()
+                        : scaled(chart.x(), Lists.transform(points, Point::x), false),
+                scaled(chart.y(), Lists.transform(points, Point::y), metric.unit() == Metric.Unit.FRACTION),
                 chart.series(),
                 chart.bands());
+    }
+
+    /** Says which runs the charts of a table show; empty if its seeds are already reduced. */
+    static String subtitle(Frame table) {
+        if (!table.isByRun()) {
+            return "";
+        }
+        List<String> seeds = table.valuesOf(Frame.SEED);
+        int runs = table.groupsWithout(List.of(Frame.REQUEST, Frame.FROM, Frame.UNTIL, "node", "kind"))
+                .size();
+        return NumberFormats.counted(runs, "run")
+                + (seeds.size() > 1
+                        ? ": charts show means over the seeds with 95 % intervals, and gaps where a seed has no value"
+                        : seeds.isEmpty() || seeds.contains("") ? "" : ", seed " + seeds.get(0));
     }
 
     /** Returns a numeric axis with the scale that suits these values. */

@@ -3,15 +3,20 @@ package dev.lockstep.report;
 import com.google.common.collect.Lists;
 import dev.lockstep.page.Block;
 import dev.lockstep.page.Chart;
+import dev.lockstep.page.ChartAxis;
 import dev.lockstep.page.Prose;
+import dev.lockstep.page.Scale;
+import dev.lockstep.page.Series;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.sweep.EstimateText;
 import dev.lockstep.sweep.Measured;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** Charts of the cumulative distribution of metrics over the seeds of one scenario. */
@@ -22,6 +27,8 @@ final class SeedCharts {
 
     /** This many runs place a curve within 2 percentage points of that of all seeds (Dvoretzky-Kiefer-Wolfowitz, 95 %). */
     static final int MAX_SEEDS = 5_000;
+
+    private static final int MAX_TICK_STEPS = 5;
 
     private SeedCharts() {}
 
@@ -54,6 +61,7 @@ final class SeedCharts {
                 .filter(Objects::nonNull)
                 .filter(value -> !value.isLowerBound())
                 .map(Measured::value)
+                .filter(Double::isFinite)
                 .sorted()
                 .toList();
         String title = labels.title(name);
@@ -71,10 +79,32 @@ final class SeedCharts {
         }
         DataCharts.Plot plot =
                 DataCharts.cumulative(Frame.of(List.of(Frame.SEED), List.of(metric), rows), List.of(metric));
+        ChartAxis x = labels.axis(name, exact);
+        ChartAxis y = plot.chart().y();
         List<Block> blocks = new ArrayList<>();
         blocks.add(Chart.of(
-                title, labels.axis(name, exact), plot.chart().y(), plot.chart().series()));
+                title,
+                x.scale() == Scale.LINEAR ? x.withTicks(ticks(exact.get(0), exact.get(exact.size() - 1))) : x,
+                y,
+                // the name heads the column of fractions in the chart's table
+                Lists.transform(plot.chart().series(), curve -> new Series(y.name(), curve.form(), curve.points()))));
         blocks.addAll(Lists.transform(plot.notes(), Prose::new));
         return blocks;
+    }
+
+    /** Returns round values that enclose a range. An axis from 0 would show values of 990 to 1,010 as a vertical line. */
+    private static List<Double> ticks(double min, double max) {
+        // a label has six digits, so finer ticks would all read the same
+        double least = Math.max((max - min) / MAX_TICK_STEPS, 1e-5 * Math.max(Math.abs(min), Math.abs(max)));
+        if (least == 0) {
+            return List.of(min);
+        }
+        BigDecimal power = BigDecimal.ONE.scaleByPowerOfTen((int) Math.floor(Math.log10(least)));
+        double ratio = least / power.doubleValue();
+        BigDecimal step = power.multiply(BigDecimal.valueOf(ratio <= 1 ? 1 : ratio <= 2 ? 2 : ratio <= 5 ? 5 : 10));
+        return LongStream.rangeClosed(
+                        (long) Math.floor(min / step.doubleValue()), (long) Math.ceil(max / step.doubleValue()))
+                .mapToObj(i -> step.multiply(BigDecimal.valueOf(i)).doubleValue())
+                .toList();
     }
 }

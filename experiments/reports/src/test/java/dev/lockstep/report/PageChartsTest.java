@@ -53,6 +53,18 @@ class PageChartsTest {
     }
 
     @Test
+    void tinyAndHugeValuesOfAParameterAreNumbers() {
+        NumericAxis x = NumericAxis.of(Axis.parse("x=1e-9,20000000")).orElseThrow();
+        List<PageCharts.Mean> means = x.values().stream()
+                .map(value -> new PageCharts.Mean("raft", value, MEAN))
+                .toList();
+
+        assertThat(PageCharts.lines("", x, Y, means).series().get(0).points())
+                .map(Point::x)
+                .containsExactly(1e-9, 2e7);
+    }
+
+    @Test
     void aScatterPlotHasEveryCellWithItsMark() {
         Chart chart = PageCharts.points(
                 "",
@@ -69,6 +81,21 @@ class PageChartsTest {
         assertThat(timeline(Metric.millis("waitMillis", "")).y().scale()).isEqualTo(Scale.LOGARITHMIC);
         assertThat(timeline(Metric.millis("waitMillis", "")).x().scale()).isEqualTo(Scale.LINEAR);
         assertThat(timeline(Metric.fraction("reached", "")).y().scale()).isEqualTo(Scale.LINEAR);
+    }
+
+    @Test
+    void theSeedsOfOneCellAreOneBarWithItsInterval() {
+        Metric metric = Metric.count("messages", "");
+        List<Frame.Row> rows = IntStream.of(9, 11)
+                .mapToObj(i -> new Frame.Row(List.of(String.valueOf(i)), List.<@Nullable Record>of(Measured.of(i)), ""))
+                .toList();
+        Frame table = Frame.of(List.of(Frame.SEED), List.of(metric), rows);
+
+        assertThat(PageCharts.of(table, metric).series().get(0).points())
+                .singleElement()
+                .matches(bar -> bar.x() == 10 && bar.high() != null);
+        assertThat(PageCharts.subtitle(table)).startsWith("2 runs: charts show means");
+        assertThat(PageCharts.subtitle(table.where(Frame.SEED, "9"))).isEqualTo("1 run, seed 9");
     }
 
     private static Chart timeline(Metric metric) {

@@ -42,12 +42,19 @@ class SeedChartsTest {
     }
 
     @Test
+    void theAxisEnclosesTheValuesAndNeedNotStartAtZero() {
+        Chart chart = (Chart) charts(5, 5, run -> Measured.of(991 + 4 * run)).get(1);
+
+        assertThat(chart.x().categories()).containsExactly("990.0", "995.0", "1000.0", "1005.0", "1010.0");
+    }
+
+    @Test
     void lowerBoundsAndAbsentValuesKeepTheCurveBelowOne() {
         List<Block> blocks =
                 charts(5, 5, run -> run == 0 ? null : Measured.of(run).withLowerBound(run == 1));
 
         assertThat(((Chart) blocks.get(1)).series().get(0).points()).endsWith(Point.of(4, 0.6));
-        assertThat(blocks.get(2).toString()).contains("2 of 5 runs");
+        assertThat(blocks.get(2).toString()).contains("lower bound in 1 of 5 runs", "no value in 1 of 5 runs");
     }
 
     @Test
