@@ -36,7 +36,7 @@ public record GridOutput(SweepExecution execution, List<String> measures, SweepA
     @Override
     public void completed(SweepRun run) {
         analysis.completed(run);
-        if (execution.plan().varying().isEmpty() && firstRuns.runs().size() < SeedCharts.MAX_SEEDS) {
+        if (execution.plan().cells().size() == 1 && firstRuns.runs().size() < SeedCharts.MAX_SEEDS) {
             firstRuns.add(
                     run.cell(), run.result(), RunValues.verdict(run.result().status()));
         }
