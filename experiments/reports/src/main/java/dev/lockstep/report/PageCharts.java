@@ -1,0 +1,151 @@
+package dev.lockstep.report;
+
+import com.google.common.collect.Lists;
+import dev.lockstep.data.NumberFormats;
+import dev.lockstep.metric.MetricLabel;
+import dev.lockstep.page.Block;
+import dev.lockstep.page.Chart;
+import dev.lockstep.page.ChartAxis;
+import dev.lockstep.page.Form;
+import dev.lockstep.page.Point;
+import dev.lockstep.page.Scale;
+import dev.lockstep.page.Series;
+import dev.lockstep.protocol.Metric;
+import dev.lockstep.sweep.ArmGrid;
+import dev.lockstep.sweep.Estimate;
+import dev.lockstep.sweep.LogScale;
+import dev.lockstep.sweep.NumericAxis;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Fits the charts of {@link DataCharts} to a page. Nobody chooses the axes of a page, so {@link LogScale} does. Bars are
+ * horizontal, which leaves room for long names.
+ */
+final class PageCharts {
+
+    /** A chart with more bars is unreadable. */
+    private static final int MAX_BARS = 40;
+
+    private static final String PLACE = "place";
+    private static final Metric MEAN = Metric.number("mean", "");
+
+    /**
+     * The mean of a metric in one cell.
+     *
+     * @param place the cell's value on the x axis
+     * @param estimate null for a gap
+     */
+    record Mean(String series, String place, @Nullable Estimate estimate) {}
+
+    private PageCharts() {}
+
+    /** Returns a line for each series, with a tick at each value of the parameter. */
+    static Chart lines(String title, NumericAxis x, ChartAxis y, List<Mean> means) {
+        return Chart.of(title, axis(x).withTicks(x.numbers().values()), y, series(x, means));
+    }
+
+    /** Returns a scatter plot. */
+    static Chart points(String title, NumericAxis x, ChartAxis y, List<Mean> means) {
+        return Chart.of(
+                title,
+                axis(x),
+                y,
+                Lists.transform(
+                        series(x, means),
+                        one -> one.form() == Form.BAND ? new Series(one.name(), Form.POINTS, one.points()) : one));
+    }
+
+    /** Returns a bar for each mean, or empty if there are too many. */
+    static Optional<Block> bars(MetricLabel metric, Map<String, Estimate> means) {
+        if (means.size() > MAX_BARS) {
+            return Optional.empty();
+        }
+        List<Mean> bars = new ArrayList<>();
+        // without the prefix, arms named 100ms and 1s would be points of a line
+        means.forEach((name, mean) -> bars.add(new Mean(metric.text(), "bar " + name, mean)));
+        return Optional.of(horizontal(Chart.of(
+                metric.title(),
+                ChartAxis.categories("", List.copyOf(means.keySet())),
+                ChartAxis.linear(metric.text(), metric.unit()),
+                series(bars, Mean::place))));
+    }
+
+    /** Returns the chart of the means of a metric of a table. Time is always linear. */
+    static Chart of(Frame table, Metric metric) {
+        Chart chart = DataCharts.over(table.means(), null, List.of(metric)).chart();
+        if (chart.x().hasCategories()) {
+            return horizontal(chart);
+        }
+        List<Point> points =
+                chart.series().stream().flatMap(one -> one.points().stream()).toList();
+        return new Chart(
+                chart.title(),
+                table.labels().contains(Frame.FROM)
+                        ? chart.x()
+                        : scaled(chart.x(), Lists.transform(points, Point::x), false),
+                scaled(chart.y(), Lists.transform(points, Point::y), metric.unit() == Metric.Unit.FRACTION),
+                chart.series(),
+                chart.bands());
+    }
+
+    /** Says which runs the charts of a table show; empty if its seeds are already reduced. */
+    static String subtitle(Frame table) {
+        if (!table.isByRun()) {
+            return "";
+        }
+        List<String> seeds = table.valuesOf(Frame.SEED);
+        int runs = table.groupsWithout(List.of(Frame.REQUEST, Frame.FROM, Frame.UNTIL, "node", "kind"))
+                .size();
+        return NumberFormats.counted(runs, "run")
+                + (seeds.size() > 1
+                        ? ": charts show means over the seeds with 95 % intervals, and gaps where a seed has no value"
+                        : seeds.isEmpty() || seeds.contains("") ? "" : ", seed " + seeds.get(0));
+    }
+
+    /** Returns a numeric axis with the scale that suits these values. */
+    static ChartAxis scaled(ChartAxis axis, Collection<Double> values, boolean areFractions) {
+        Scale scale = LogScale.suits(values, areFractions) ? Scale.LOGARITHMIC : Scale.LINEAR;
+        return new ChartAxis(axis.name(), axis.unit(), scale, axis.categories());
+    }
+
+    private static ChartAxis axis(NumericAxis x) {
+        return scaled(ChartAxis.linear(x.path(), x.unit()), x.numbers().values(), false);
+    }
+
+    /** Places are plain numbers, because a panel with only 1s and 3s of the values 100ms, 1s and 3s is in milliseconds too. */
+    private static List<Series> series(NumericAxis x, List<Mean> means) {
+        return series(means, mean -> String.valueOf(x.number(mean.place)));
+    }
+
+    /** The table has a row for each cell and none for a run, so a sweep of any size has one. */
+    private static List<Series> series(List<Mean> means, Function<Mean, String> place) {
+        List<Frame.Row> rows = means.stream()
+                .map(mean -> new Frame.Row(
+                        List.of(mean.series, place.apply(mean)),
+                        Collections.<@Nullable Record>singletonList(mean.estimate),
+                        ""))
+                .toList();
+        return DataCharts.over(Frame.of(List.of(ArmGrid.ARM, PLACE), List.of(MEAN), rows), PLACE, List.of(MEAN))
+                .chart()
+                .series();
+    }
+
+    private static Chart horizontal(Chart bars) {
+        List<Series> series = new ArrayList<>();
+        for (Series one : bars.series()) {
+            List<Point> points = one.points().stream()
+                    .filter(point -> !Double.isNaN(point.y()))
+                    .map(point -> new Point(point.y(), point.x(), point.low(), point.high()))
+                    .toList();
+            series.add(new Series(one.name(), one.form(), points, one.tone()));
+        }
+        return Chart.of(bars.title(), bars.y(), bars.x(), series);
+    }
+}
