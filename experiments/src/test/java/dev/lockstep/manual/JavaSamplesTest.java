@@ -84,7 +84,8 @@ class JavaSamplesTest {
         assertThat(run(inMain(
                         blocks(GUIDE, "java").get(1) + blocks(GUIDE, "java").get(2))))
                 .contains("p99 is between ")
-                .containsPattern("failover: median 1\\.\\d\\d s");
+                .containsPattern("0\\.9 +1\\.\\d");
+        assertThat(directory.resolve("failovers.svg")).content().contains("longest downtime");
     }
 
     @Tag("full")
@@ -95,7 +96,9 @@ class JavaSamplesTest {
 
         assertThat(run(inMain(String.join("\n", blocks(page, "java")))))
                 .containsIgnoringWhitespaces(blocks(page, "text").get(0));
-        assertThat(directory.resolve("fast.html")).content().contains("nodes=5");
+        assertThat(directory.resolve("fast.svg")).content().contains("nodes=5");
+        assertThat(directory.resolve("cost.png")).isNotEmptyFile();
+        assertThat(directory.resolve("means.tex")).content().contains("tabular", "pbft");
     }
 
     @ParameterizedTest
@@ -117,6 +120,17 @@ class JavaSamplesTest {
 
         assertThat(run(inMain(blocks(page, "java").get(0)))).contains("AppendEntries");
         assertThat(directory.resolve("timeline.csv")).content().hasLineCount(11);
+    }
+
+    @Tag("full")
+    @Test
+    void theTablesAndFiguresOfTheReferenceAreSaved() throws Exception {
+        Page page = Page.read(Path.of("../docs/reference/tables-and-figures.md"));
+
+        assertThat(run(inMain(blocks(page, "java").get(0)))).contains("perOperation", "AppendEntries");
+        assertThat(directory.resolve("curve.pdf")).isNotEmptyFile();
+        assertThat(directory.resolve("raft.tex")).content().contains("tabular").doesNotContain("pbft");
+        assertThat(directory.resolve("requests.svg")).content().contains("fraction of requests", "pbft");
     }
 
     @Tag("full")

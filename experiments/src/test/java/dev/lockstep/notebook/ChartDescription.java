@@ -1,5 +1,6 @@
 package dev.lockstep.notebook;
 
+import dev.lockstep.experiment.Figure;
 import java.awt.BasicStroke;
 import java.awt.Color;
 import java.lang.reflect.Array;
@@ -34,6 +35,11 @@ final class ChartDescription {
             description.append("\nseries '" + series.getName() + "' " + checksum(series));
         }
         return description.toString();
+    }
+
+    /** Returns a checksum of the figure's data, axes and notes. */
+    static String of(Figure figure) {
+        return "figure " + checksum(figure);
     }
 
     private static String checksum(Object part) {
@@ -77,7 +83,7 @@ final class ChartDescription {
         if (value instanceof BasicStroke stroke) {
             return text(Arrays.asList(stroke.getLineWidth(), stroke.getDashArray()));
         }
-        if (value instanceof Styler || value instanceof Annotation) {
+        if (value instanceof Styler || value instanceof Annotation || value instanceof Record) {
             return fields(value);
         }
         if (value instanceof Map<?, ?> map) {

@@ -1,5 +1,6 @@
 package dev.lockstep.notebook;
 
+import dev.lockstep.experiment.Figure;
 import java.awt.Image;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -11,10 +12,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import javax.imageio.ImageIO;
 import jdk.jshell.EvalException;
 import jdk.jshell.JShell;
 import jdk.jshell.JShellException;
@@ -39,6 +42,7 @@ final class NotebookShell implements AutoCloseable {
 
     private static final Pattern CHART =
             Pattern.compile("(?m)^\\s*(org\\.knowm\\.xchart\\.)?BitmapEncoder\\.getBufferedImage(?=\\()");
+    private static final Pattern FIGURE = Pattern.compile("\\.image\\(\\);?\\s*$");
 
     private final Engine engine = new Engine();
     private final JShell shell =
@@ -96,13 +100,18 @@ final class NotebookShell implements AutoCloseable {
 
     /** Shows the value of a snippet. An image does not say what it shows, so the chart is evaluated instead. */
     private void show(String snippet) {
+        Matcher image = FIGURE.matcher(snippet);
+        if (image.find()) {
+            add(draw((Figure) Objects.requireNonNull(evaluate(image.replaceFirst(";")))));
+            return;
+        }
         Matcher call = CHART.matcher(snippet);
         boolean isChart = call.find() && !hasCode(snippet.substring(0, call.start()));
         Object value = evaluate(isChart ? snippet.substring(call.end()) : snippet);
         if (isChart) {
             add(draw((Chart<?, ?>) value));
         } else if (value instanceof Image) {
-            throw new AssertionError("an image must come from BitmapEncoder.getBufferedImage(chart):\n" + snippet);
+            throw new AssertionError("an image must come from figure.image() or BitmapEncoder.getBufferedImage(chart):\n" + snippet);
         } else if (value != null) {
             add(Output.displayed("text/plain", value.toString()));
         }
@@ -114,6 +123,16 @@ final class NotebookShell implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private static Output draw(Figure figure) {
+        ByteArrayOutputStream png = new ByteArrayOutputStream();
+        try {
+            ImageIO.write(figure.image(), "png", png);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return Output.chart(ChartDescription.of(figure), png.toByteArray());
     }
 
     private void add(Output output) {

@@ -90,11 +90,11 @@ class NotebookTest {
     }
 
     @Test
-    void thePicturesOfASweepAreDrawnFromItsFile() throws IOException {
+    void thePicturesOfASweepAreDrawnFromItsTable() throws IOException {
         List<Output> outputs = execute("sweep-pictures.ipynb");
 
         assertThat(charts(outputs)).isEqualTo(3);
-        assertThat(Output.content(outputs)).contains("240 runs\n").doesNotContain("unreliable");
+        assertThat(Output.content(outputs)).contains("all checks held").doesNotContain("unreliable");
     }
 
     @Test

@@ -63,6 +63,20 @@ class StoredOutputsTest {
     }
 
     @Test
+    void aFigureIsComparedByItsData() throws IOException {
+        Path file = notebook("""
+                import dev.lockstep.experiment.Query;
+                import dev.lockstep.scenario.Scenario;
+                Scenario scenario = Scenario.fromYaml("{protocol: raft, duration: 4s, workload: {openLoop: {rate: 10}}}");
+                Query.of(scenario, 1).latencies().cdf().image();""");
+        StoredOutputs.check(file, true);
+        assertThat(StoredOutputs.check(file, false)).singleElement().matches(Output::isChart);
+
+        Files.writeString(file, Files.readString(file).replace("(scenario, 1)", "(scenario, 2)"));
+        assertThatThrownBy(() -> StoredOutputs.check(file, false)).hasMessageContainingAll("is stale", "figure");
+    }
+
+    @Test
     void aMarkedCellIsExecutedButStoresNothing() throws IOException {
         Path file = notebook(MARK + "System.out.print(6 * 7);", Output.printed("42"));
         assertThatThrownBy(() -> StoredOutputs.assertPublishable(file)).hasMessageContaining("must store nothing");
