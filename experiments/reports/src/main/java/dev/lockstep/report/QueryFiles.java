@@ -18,9 +18,9 @@ import dev.lockstep.page.Series;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.sweep.ArmGrid;
 import dev.lockstep.sweep.Estimate;
+import dev.lockstep.sweep.LogScale;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,9 +32,6 @@ import java.util.Set;
  */
 @Internal
 public final class QueryFiles {
-    /** A wider range of positive values gets a logarithmic axis. */
-    private static final double MAX_LINEAR_RATIO = 100;
-
     private static final List<String> PERIOD = List.of(Frame.FROM, Frame.UNTIL);
 
     private final Frame means;
@@ -113,13 +110,12 @@ public final class QueryFiles {
             }
         }));
         List<Series> series = points.series();
-        DoubleSummaryStatistics range = series.stream()
+        List<Double> values = series.stream()
                 .flatMap(one -> one.points().stream())
-                .mapToDouble(Point::y)
-                .filter(Double::isFinite)
-                .summaryStatistics();
+                .map(Point::y)
+                .toList();
         MetricLabel label = MetricLabel.of(metric);
-        ChartAxis y = range.getMin() > 0 && range.getMax() > MAX_LINEAR_RATIO * range.getMin()
+        ChartAxis y = LogScale.suits(values, metric.unit() == Metric.Unit.FRACTION)
                 ? ChartAxis.logarithmic(label.text(), label.unit())
                 : ChartAxis.linear(label.text(), label.unit());
         return new Chart(label.text(), ChartAxis.linear("time", "s"), y, series, means.faults());

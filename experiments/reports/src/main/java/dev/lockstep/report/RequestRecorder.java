@@ -9,8 +9,10 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.sweep.Measured;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -28,15 +30,20 @@ public final class RequestRecorder implements RunRecorder {
         /** The unserved requests that wait until the end of the run. Until then, {@link #waitsNanos} has their starts. */
         private final BitSet failed = new BitSet();
 
+        private final List<RecordedRequest> inFlight = new ArrayList<>();
         private int size;
-        private long inFlight;
+        private long omitted;
         private long slowestServedNanos;
 
         private void add(RecordedRequest request) {
             if (request.ending() == Ending.IN_FLIGHT) {
-                inFlight++;
-                return;
+                inFlight.add(request);
+            } else {
+                append(request);
             }
+        }
+
+        private void append(RecordedRequest request) {
             RequestRows.requireRows(size + 1L);
             if (size == ids.length) {
                 resize(16 + size + size / 2);
@@ -57,6 +64,16 @@ public final class RequestRecorder implements RunRecorder {
 
         /** As in the built-in metrics, an unserved request ranks slowest, and counts with its wait until the end of the run. */
         private void end(long endNanos) {
+            // Every run ends with requests in flight. Only a wait longer than any latency shows something, such as a
+            // final stall.
+            for (RecordedRequest request : inFlight) {
+                if (request.endNanos() - request.startNanos() > slowestServedNanos) {
+                    append(request);
+                } else {
+                    omitted++;
+                }
+            }
+            inFlight.clear();
             resize(size);
             unserved.stream()
                     .forEach(i -> waitsNanos[i] =
@@ -74,8 +91,9 @@ public final class RequestRecorder implements RunRecorder {
             return size;
         }
 
-        long inFlight() {
-            return inFlight;
+        /** Returns the number of requests that were in flight at the end, and have no row. */
+        long omitted() {
+            return omitted;
         }
 
         long id(int index) {

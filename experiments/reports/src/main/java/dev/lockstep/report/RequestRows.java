@@ -146,11 +146,10 @@ public final class RequestRows {
                     + ": the rows cover the whole run, including its start-up.");
         }
         long inFlight = runsByFirstRow.values().stream()
-                .mapToLong(run -> run.requests.inFlight())
+                .mapToLong(run -> run.requests.omitted())
                 .sum();
         if (inFlight > 0) {
-            notes.add("Omitted: " + NumberFormats.counted(inFlight, "request")
-                    + " still in flight, and not overdue, at the end.");
+            notes.add("Omitted: " + NumberFormats.counted(inFlight, "request") + " still in flight at the end.");
         }
         return List.copyOf(notes);
     }
