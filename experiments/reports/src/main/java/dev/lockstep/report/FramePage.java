@@ -43,7 +43,7 @@ final class FramePage {
             DataCharts.Plot plot = isOfRequests
                     ? DataCharts.cumulative(frame, List.of(metric))
                     : DataCharts.over(frame, null, List.of(metric));
-            blocks.add(plot.chart());
+            blocks.add(isOfRequests ? plot.chart() : PageCharts.fitted(plot.chart(), frame, metric));
             plot.notes().stream()
                     .filter(note -> !frame.notes().contains(note))
                     .forEach(note -> blocks.add(new Prose(note)));

@@ -79,7 +79,11 @@ final class PageCharts {
 
     /** Returns the chart of the means of a metric of a table. Time is always linear. */
     static Chart of(Frame table, Metric metric) {
-        Chart chart = DataCharts.over(table.means(), null, List.of(metric)).chart();
+        return fitted(DataCharts.over(table.means(), null, List.of(metric)).chart(), table, metric);
+    }
+
+    /** Gives a chart from {@link DataCharts#over} the scales and the bars of a page. */
+    static Chart fitted(Chart chart, Frame table, Metric metric) {
         if (chart.x().hasCategories()) {
             return horizontal(chart);
         }

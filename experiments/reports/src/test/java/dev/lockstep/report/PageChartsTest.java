@@ -105,7 +105,7 @@ class PageChartsTest {
                         List.<@Nullable Record>of(Measured.of(Math.pow(10, i - 3))),
                         ""))
                 .toList();
-        return DataCharts.page(Frame.of(List.of(Frame.SEED, Frame.FROM, Frame.UNTIL), List.of(metric), rows))
+        return QueryFiles.page(Frame.of(List.of(Frame.SEED, Frame.FROM, Frame.UNTIL), List.of(metric), rows))
                 .sections()
                 .stream()
                 .flatMap(section -> section.blocks().stream())
