@@ -93,6 +93,8 @@ public final class Lockstep {
      * {@link #execute(String[], PrintStream, PrintStream)} to keep the JVM alive.
      */
     public static void main(String[] args) {
+        // no command opens a window, and a figure must not depend on a display
+        System.getProperties().putIfAbsent("java.awt.headless", "true");
         String noColor = Objects.requireNonNullElse(System.getenv("NO_COLOR"), "");
         boolean isInteractive = Terminal.isStandardOutputTerminal();
         boolean isAnsi = isInteractive && Terminal.supportsAnsi(File.separatorChar == '\\', System.getenv());

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Splitter;
 import com.google.common.reflect.ClassPath;
 import dev.lockstep.cli.Lockstep;
+import dev.lockstep.page.ChartImage;
 import dev.lockstep.scenario.Scenario;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
@@ -134,6 +135,26 @@ class OldestLibrariesTest {
         try (URLClassLoader loader = oldest(jar)) {
             assertThat(execute(loader, 2, "run", scenario.toString()))
                     .contains("ASM 9.2.0 is too old", "asm 9.6 or newer");
+        }
+    }
+
+    @Test
+    void anOlderRhinoIsNamedWhenAFigureNeedsIt() throws Exception {
+        Path jar = directory.resolve("older.jar");
+        try (FileSystem files = FileSystems.newFileSystem(jar, Map.of("create", "true"))) {
+            Files.createFile(Files.createDirectories(files.getPath("org/mozilla/javascript"))
+                    .resolve("Context.class"));
+            Files.writeString(
+                    Files.createDirectory(files.getPath("META-INF")).resolve("MANIFEST.MF"),
+                    "Bundle-SymbolicName: org.mozilla.rhino\nBundle-Version: 1.7.14\n");
+        }
+
+        try (URLClassLoader loader = oldest(jar)) {
+            Class<?> images = loader.loadClass(ChartImage.class.getName());
+            assertThatThrownBy(() ->
+                            images.getMethod("requireSupport", String.class).invoke(null, "svg"))
+                    .cause()
+                    .hasMessageContainingAll("Rhino 1.7.14 is too old", "rhino 1.9 or newer", "older.jar");
         }
     }
 

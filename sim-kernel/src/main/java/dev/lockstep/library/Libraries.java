@@ -28,6 +28,15 @@ public final class Libraries {
     public static final Libraries TCP =
             new Libraries(new Library("Netty", "io.netty:netty-transport", "io.netty.channel.Channel", "4.1.50"));
 
+    /** For saving a figure. */
+    public static final Libraries FIGURES =
+            new Libraries(new Library("Rhino", "org.mozilla:rhino", "org.mozilla.javascript.Context", "1.9"));
+
+    /** Also needed for a figure as PDF or PNG. */
+    public static final Libraries PAINTED_FIGURES = new Libraries(
+            new Library("JSVG", "com.github.weisj:jsvg", "com.github.weisj.jsvg.SVGDocument", "2.2"),
+            new Library("PDFBox", "org.apache.pdfbox:pdfbox", "org.apache.pdfbox.pdmodel.PDDocument", "3.0"));
+
     private final List<Library> libraries;
     private volatile @Nullable String problems;
 

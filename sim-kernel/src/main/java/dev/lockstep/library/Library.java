@@ -50,7 +50,8 @@ record Library(String name, String artifact, String member, String oldest) {
     private Optional<String> bundleVersion(String root) {
         try (InputStream in = open(root + "META-INF/MANIFEST.MF")) {
             Attributes attributes = new Manifest(in).getMainAttributes();
-            return member.startsWith(attributes.getValue("Bundle-SymbolicName") + ".")
+            String bundle = attributes.getValue("Bundle-SymbolicName");
+            return member.startsWith(bundle + ".") || artifact.replace(':', '.').equals(bundle)
                     ? Optional.ofNullable(attributes.getValue("Bundle-Version"))
                     : Optional.empty();
         } catch (IOException | IllegalArgumentException unstated) {

@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Properties;
 
 /**
@@ -14,6 +15,10 @@ import java.util.Properties;
  * @param script the JavaScript source, starting with its licence notice
  */
 record ChartLibrary(String version, String script) {
+
+    /** Our scripts that run both in a browser and in Rhino, in the order of loading. */
+    static final List<String> SHARED_SCRIPTS = List.of(
+            "chart-axes.js", "chart-series.js", "chart-maps.js", "chart-grey.js", "chart-export.js", "charts.js");
 
     private static final String PROPERTIES = "META-INF/maven/org.webjars/echarts/pom.properties";
     private static final String SCRIPT = "META-INF/resources/webjars/echarts/VERSION/echarts.min.js";

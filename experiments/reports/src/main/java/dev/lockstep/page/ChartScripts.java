@@ -1,0 +1,61 @@
+package dev.lockstep.page;
+
+import com.google.common.base.Suppliers;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.mozilla.javascript.Context;
+import org.mozilla.javascript.ContextFactory;
+import org.mozilla.javascript.Scriptable;
+import org.mozilla.javascript.ScriptableObject;
+
+/** Draws a {@link Chart} as SVG, by running ECharts and the scripts of a page in Rhino. */
+final class ChartScripts {
+
+    /** ECharts takes this for a server. It needs no timer, because nothing is animated. */
+    private static final String HOST = "var global = this; function setTimeout() {} function clearTimeout() {}";
+
+    private static final Supplier<Scriptable> SCOPE = Suppliers.memoize(ChartScripts::load);
+
+    private ChartScripts() {}
+
+    /** Returns the SVG, which is wider than {@code width} if its categories need that. All calls share one scope. */
+    static synchronized String svg(Chart chart, List<String> problems, List<String> notes, int width) {
+        String json = HtmlText.json(
+                Map.of("chart", ChartData.of(Downsampling.forPlot(chart)), "problems", problems, "notes", notes));
+        Scriptable scope = SCOPE.get();
+        try (Context context = enter()) {
+            String svg = ScriptableObject.callMethod(context, scope, "savedFigure", new Object[] {json, width})
+                    .toString();
+            // ECharts numbers its drawings, which would make a file depend on the figures before it
+            return svg.replaceAll("(id=\"|=\"url\\(#)zr\\d+-", "$1zr-");
+        }
+    }
+
+    /** A factory of its own is independent of how the user's program has configured Rhino. */
+    private static Context enter() {
+        Context context = new ContextFactory().enterContext();
+        context.setLanguageVersion(Context.VERSION_ECMASCRIPT);
+        context.setInterpretedMode(true);
+        return context;
+    }
+
+    /** The scope gives scripts no access to Java. */
+    private static Scriptable load() {
+        // Rhino finds its regular expressions through the thread's class loader, which in a pool may be another
+        Thread thread = Thread.currentThread();
+        ClassLoader usual = thread.getContextClassLoader();
+        thread.setContextClassLoader(ChartScripts.class.getClassLoader());
+        try (Context context = enter()) {
+            Scriptable scope = context.initSafeStandardObjects();
+            context.evaluateString(scope, HOST, "host", 1, null);
+            context.evaluateString(scope, ChartLibrary.load().script(), "echarts", 1, null);
+            for (String name : ChartLibrary.SHARED_SCRIPTS) {
+                context.evaluateString(scope, ChartLibrary.resource("dev/lockstep/page/" + name), name, 1, null);
+            }
+            return scope;
+        } finally {
+            thread.setContextClassLoader(usual);
+        }
+    }
+}

@@ -1,0 +1,88 @@
+package dev.lockstep.page;
+
+import com.github.weisj.jsvg.SVGDocument;
+import com.github.weisj.jsvg.parser.LoaderContext;
+import com.github.weisj.jsvg.parser.SVGLoader;
+import de.rototor.pdfbox.graphics2d.PdfBoxGraphics2D;
+import java.awt.Graphics2D;
+import java.awt.RenderingHints;
+import java.awt.image.BufferedImage;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import javax.imageio.ImageIO;
+import javax.imageio.stream.ImageOutputStream;
+import javax.imageio.stream.MemoryCacheImageOutputStream;
+import org.apache.pdfbox.pdfwriter.compress.CompressParameters;
+import org.apache.pdfbox.pdmodel.PDDocument;
+import org.apache.pdfbox.pdmodel.PDPage;
+import org.apache.pdfbox.pdmodel.PDPageContentStream;
+import org.apache.pdfbox.pdmodel.common.PDRectangle;
+
+/** Paints the SVG of {@link ChartScripts} as pixels or as a PDF. One thread paints at a time, because JSVG shares caches. */
+final class SvgPainter {
+
+    private static final int PIXELS_PER_UNIT = 3;
+
+    private SvgPainter() {}
+
+    static synchronized BufferedImage pixels(String svg) {
+        SVGDocument figure = parse(svg);
+        BufferedImage image = new BufferedImage(
+                (int) (PIXELS_PER_UNIT * figure.size().width),
+                (int) (PIXELS_PER_UNIT * figure.size().height),
+                BufferedImage.TYPE_INT_RGB);
+        Graphics2D graphics = image.createGraphics();
+        graphics.setRenderingHint(RenderingHints.KEY_ANTIALIASING, RenderingHints.VALUE_ANTIALIAS_ON);
+        graphics.setRenderingHint(RenderingHints.KEY_STROKE_CONTROL, RenderingHints.VALUE_STROKE_PURE);
+        graphics.scale(PIXELS_PER_UNIT, PIXELS_PER_UNIT);
+        figure.render(null, graphics);
+        graphics.dispose();
+        return image;
+    }
+
+    static byte[] png(String svg) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        // given a plain stream, ImageIO would buffer it in a temporary file
+        try (ImageOutputStream stream = new MemoryCacheImageOutputStream(bytes)) {
+            ImageIO.write(pixels(svg), "png", stream);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return bytes.toByteArray();
+    }
+
+    /** Text becomes outlines, so no font can be missing from a paper, and PDFBox never builds its cache of fonts. */
+    static synchronized byte[] pdf(String svg) {
+        SVGDocument figure = parse(svg);
+        PDRectangle size = new PDRectangle(figure.size().width, figure.size().height);
+        try (PDDocument document = new PDDocument()) {
+            PdfBoxGraphics2D graphics = new PdfBoxGraphics2D(document, size);
+            figure.render(null, graphics);
+            graphics.dispose();
+            PDPage page = new PDPage(size);
+            document.addPage(page);
+            try (PDPageContentStream content = new PDPageContentStream(document, page)) {
+                content.drawForm(graphics.getXFormObject());
+            }
+            document.setDocumentId(0L); // instead of the time
+            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+            document.save(bytes, CompressParameters.NO_COMPRESSION); // stays PDF 1.4, for pdflatex
+            return bytes.toByteArray();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static SVGDocument parse(String svg) {
+        InputStream bytes = new ByteArrayInputStream(FigureFont.applyTo(svg).getBytes(StandardCharsets.UTF_8));
+        SVGDocument figure = new SVGLoader().load(bytes, null, LoaderContext.createDefault());
+        if (figure == null) {
+            throw new IllegalStateException("the SVG of a figure must be well-formed");
+        }
+        return figure;
+    }
+}

@@ -1,0 +1,160 @@
+package dev.lockstep.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.lockstep.data.InvalidInputException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ChartImageTest {
+
+    @TempDir
+    private Path directory;
+
+    /** Writes the files that its arguments name, and prints why it cannot. */
+    static final class Program {
+        private Program() {}
+
+        public static void main(String[] files) {
+            for (String file : files) {
+                try {
+                    if (file.endsWith(".html")) {
+                        PageFile.write(Pages.everything(), Path.of(file));
+                    } else {
+                        write("raft", Path.of(file));
+                    }
+                } catch (InvalidInputException e) {
+                    System.out.println(e.getMessage());
+                }
+            }
+        }
+
+        static Path write(String label, Path file) {
+            ChartImage.write(Figures.lines(2, Form.LINE, 3, line -> label + line), List.of("failed"), List.of(), file);
+            return file;
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"svg", "pdf", "png"})
+    void aFigureHasTheSameBytesAfterOthersAndFromSeveralThreads(String format) throws IOException {
+        byte[] first = Files.readAllBytes(Program.write("raft", directory.resolve("first." + format)));
+        List<CompletableFuture<Path>> files = IntStream.range(0, 4)
+                .mapToObj(i -> CompletableFuture.supplyAsync(
+                        () -> Program.write(i % 2 == 0 ? "pbft" : "raft", directory.resolve(i + "." + format)),
+                        task -> new Thread(task).start()))
+                .toList();
+
+        assertThat(files.stream().map(CompletableFuture::join).toList())
+                .extracting(Files::readAllBytes)
+                .satisfiesExactly(
+                        bytes -> assertThat(bytes).isNotEqualTo(first),
+                        bytes -> assertThat(bytes).isEqualTo(first),
+                        bytes -> assertThat(bytes).isNotEqualTo(first),
+                        bytes -> assertThat(bytes).isEqualTo(first));
+    }
+
+    /** U+0378 is unassigned, so no font has it. */
+    @ParameterizedTest
+    @CsvSource({"שלום, right-to-left", "a\u0378, U+0378"})
+    void aLabelThatWouldBePaintedWronglyIsRefusedAndTheFileKept(String label, String reason) throws IOException {
+        for (String name : List.of("a.pdf", "a.png")) {
+            Path file = Files.writeString(directory.resolve(name), "before");
+
+            assertThatThrownBy(() -> Program.write(label, file))
+                    .isInstanceOf(InvalidInputException.class)
+                    .hasMessageContainingAll(label, reason, ".svg");
+            assertThat(file).hasContent("before");
+        }
+        assertThat(Files.readString(Program.write(label, directory.resolve("a.svg"))))
+                .contains(label);
+    }
+
+    @Tag("slow")
+    @Test
+    void eachLibraryIsLoadedOnlyForAFormatThatNeedsIt() throws Exception {
+        assertThat(run("-verbose:class", "a.html"))
+                .contains(Chart.class.getName())
+                .doesNotContain("org.mozilla.", "com.github.weisj.", "org.apache.pdfbox.", "de.rototor.");
+        assertThat(run("-verbose:class", "a.svg"))
+                .contains("org.mozilla.")
+                .doesNotContain("com.github.weisj.", "org.apache.pdfbox.", "de.rototor.");
+    }
+
+    @Tag("slow")
+    @Test
+    void savingPrintsNothingAndLeavesOnlyTheFigures() throws Exception {
+        assertThat(run("-Djava.io.tmpdir=" + directory, "a.svg", "a.pdf", "a.png"))
+                .isEmpty();
+
+        try (Stream<Path> files = Files.list(directory)) {
+            // the JDK itself keeps a list of the machine's fonts in .java
+            assertThat(files.map(file -> file.getFileName().toString()).filter(name -> !name.equals(".java")))
+                    .containsExactlyInAnyOrder("a.svg", "a.pdf", "a.png");
+        }
+        assertThat(directory.resolve("a.pdf"))
+                .hasSameBinaryContentAs(Program.write("raft", directory.resolve("b.pdf")));
+    }
+
+    @Tag("slow")
+    @EnabledOnOs(OS.LINUX)
+    @Test
+    void withoutFontsSvgWorksAndTheOthersNameTheRemedy() throws Exception {
+        Path configuration = Files.writeString(directory.resolve("fonts.conf"), "<fontconfig></fontconfig>");
+        ProcessBuilder program = program("-Dfile.encoding=UTF-8", "a.svg", "a.pdf", "a.png");
+        program.environment().put("FONTCONFIG_FILE", configuration.toString());
+
+        assertThat(output(program).lines())
+                .hasSize(2)
+                .allMatch(line -> line.contains("install fontconfig and a font") && line.contains(".svg"));
+        assertThat(directory.resolve("a.svg"))
+                .hasSameBinaryContentAs(Program.write("raft", directory.resolve("b.svg")));
+        assertThat(directory.resolve("a.pdf")).doesNotExist();
+    }
+
+    private String run(String option, String... files) throws IOException, InterruptedException {
+        return output(program(option, files));
+    }
+
+    private ProcessBuilder program(String option, String... files) {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-Duser.home=" + directory,
+                option,
+                "-cp",
+                // Lockstep does not depend on SLF4J, which complains if it has no provider
+                System.getProperty("java.class.path").replace("slf4j-api", "absent"),
+                Program.class.getName()));
+        command.addAll(List.of(files));
+        ProcessBuilder program =
+                new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true);
+        // the JVM would announce the options
+        List.of("DISPLAY", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")
+                .forEach(program.environment()::remove);
+        return program;
+    }
+
+    private static String output(ProcessBuilder program) throws IOException, InterruptedException {
+        Process process = program.start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(output).isZero();
+        return output;
+    }
+}
