@@ -26,9 +26,9 @@ final class FigureFont {
 
     private FigureFont() {}
 
-    /** Rejects a machine on which Java cannot draw text. It needs an installed font even to use another. */
-    static void require() {
-        FONT.get();
+    /** Returns the font, or rejects a machine on which Java cannot draw text: it needs an installed font even to use another. */
+    static Font require() {
+        return FONT.get();
     }
 
     /**
@@ -49,7 +49,7 @@ final class FigureFont {
         }
         StringBuilder result = new StringBuilder();
         for (int character : text.codePoints().toArray()) {
-            if (FONT.get().canDisplay(character)) {
+            if (require().canDisplay(character)) {
                 result.appendCodePoint(character);
             } else if (new Font(Font.SANS_SERIF, Font.PLAIN, 1).canDisplay(character)) {
                 // only a logical font falls back to the machine's other fonts, as Chinese needs
