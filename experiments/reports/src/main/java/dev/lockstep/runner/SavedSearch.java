@@ -1,6 +1,7 @@
 package dev.lockstep.runner;
 
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.report.Frame;
 import dev.lockstep.report.Outcome;
 import dev.lockstep.runlog.RunLog;
 import dev.lockstep.store.AtomicFiles;
@@ -8,6 +9,7 @@ import dev.lockstep.sweep.SweepFolder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A capacity search, tuning or diagnosis that saves its capsules and its table in a directory. */
@@ -46,6 +48,11 @@ public final class SavedSearch implements StudyTask {
     @Override
     public Plan plan() {
         return search.plan();
+    }
+
+    @Override
+    public Optional<Frame> tableColumns(List<String> metrics) {
+        return search.tableColumns(metrics);
     }
 
     @Override

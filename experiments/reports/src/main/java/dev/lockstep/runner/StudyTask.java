@@ -1,9 +1,11 @@
 package dev.lockstep.runner;
 
+import dev.lockstep.report.Frame;
 import dev.lockstep.report.Outcome;
 import dev.lockstep.runlog.RunLog;
 import dev.lockstep.sweep.Cell;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A study whose input has been validated. It is run once. */
@@ -30,6 +32,16 @@ public interface StudyTask {
     }
 
     Plan plan();
+
+    /**
+     * Returns the columns that {@link Outcome#table} will have for these metrics, as a table without rows; empty if only the runs
+     * tell. Without names it may lack metrics, because those of the summary depend on the runs.
+     *
+     * @throws dev.lockstep.data.InvalidInputException if a metric is unknown; the message suggests similar names
+     */
+    default Optional<Frame> tableColumns(List<String> metrics) {
+        return Optional.empty();
+    }
 
     /** Returns whether the runs are measured in wall-clock time. The outcome of such a study already includes its checks and notes. */
     default boolean isRealTime() {
