@@ -1,5 +1,6 @@
 package dev.lockstep.scorecard;
 
+import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.Measured;
@@ -32,6 +33,12 @@ public record Score(Criterion criterion, SortedMap<Long, Measured> observations,
     Score without(String reason) {
         boolean replaces = whyAbsent.isEmpty() || reason.equals(Trial.CHECK_FAILED);
         return new Score(criterion, observations, replaces ? reason : whyAbsent, seeds + 1);
+    }
+
+    /** Returns whether a check failed with some seed. */
+    @Internal
+    public boolean hasFailed() {
+        return whyAbsent.equals(Trial.CHECK_FAILED);
     }
 
     /** Returns whether a measurement ended at a limit, so that the true value may be higher. */

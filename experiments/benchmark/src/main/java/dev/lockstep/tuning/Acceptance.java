@@ -63,7 +63,7 @@ final class Acceptance {
             return new Decision(Verdict.REVERTED, describeViolations(simpler), gain, null);
         } else if (!simpler.hasValues()) {
             return new Decision(Verdict.REVERTED, "a run has no " + goal.name(), null, null);
-        } else if (simpler.isLowerBound()) {
+        } else if (goal.isCensored(simpler)) {
             return new Decision(Verdict.REVERTED, UNKNOWN_GAIN, null, null);
         }
         Difference difference = Difference.of(goal.name(), "", reference.values(), simpler.values());
@@ -82,7 +82,7 @@ final class Acceptance {
         if (!candidate.hasValues()) {
             return new Decision(Verdict.REVERTED, "a run has no " + goal.name(), null, null);
         }
-        if (best.isLowerBound() || candidate.isLowerBound()) {
+        if (goal.isCensored(best) || goal.isCensored(candidate)) {
             return withLowerBound(best, candidate, gain);
         }
         Difference difference = Difference.of(goal.name(), "", best.values(), candidate.values());

@@ -19,7 +19,7 @@ import java.util.SortedMap;
  * @param violated the number of seeds that violated each bound, for the violated bounds only
  * @param failures the capsules of the runs in which a check failed
  * @param service how well each run served its clients
- * @param metrics the values in each run of the metrics that the user measures besides the goal
+ * @param metrics the values of all metrics in each run
  */
 record Evaluation(
         List<Measured> observations,

@@ -134,8 +134,13 @@ public record Goal(
     boolean isComparable(Evaluation before, Evaluation after) {
         return before.isMeasured()
                 && after.isMeasured()
-                && !after.isLowerBound()
+                && !isCensored(after)
                 && !(isMaximized && before.isLowerBound());
+    }
+
+    /** Returns whether a run ended before the goal was known. A capacity at the limit of its search is not, because that load has passed. */
+    boolean isCensored(Evaluation evaluation) {
+        return measure != null && evaluation.isLowerBound();
     }
 
     /** Returns the improvement that a difference represents, negating it for a minimized goal. */

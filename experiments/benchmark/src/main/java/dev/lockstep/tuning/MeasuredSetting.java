@@ -2,6 +2,7 @@ package dev.lockstep.tuning;
 
 import dev.lockstep.node.Internal;
 import dev.lockstep.sweep.Estimate;
+import dev.lockstep.sweep.Measured;
 import dev.lockstep.sweep.Seeds;
 import java.util.List;
 import java.util.Map;
@@ -10,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The results of a setting with some seeds: as a step, a probe, a point of the sample, or in the validation.
  *
- * @param value the estimate of the goal; null if a check failed or a run had no value
+ * @param goals the value of the goal with each seed, which is NaN if its run has none; none if a check failed
+ * @param runs the metrics of the run with each seed; none if a check failed
  * @param metrics the estimates of {@link Goal#otherMetrics} by name; none if a check failed
  * @param failedChecks the names of the checks that failed
  * @param crossed the bounds that the setting violated
@@ -20,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 public record MeasuredSetting(
         Setting setting,
         Seeds seeds,
-        @Nullable Estimate value,
+        List<Measured> goals,
+        List<Map<String, Measured>> runs,
         Map<String, Estimate> metrics,
         List<String> failedChecks,
         List<String> crossed,

@@ -81,8 +81,8 @@ final class ProbeSelection {
             return first.meetsBounds();
         } else if (!first.meetsBounds()) {
             return first.meanExcess() < (1 - gain) * second.meanExcess();
-        } else if (first.isLowerBound() != second.isLowerBound()) {
-            return second.isLowerBound();
+        } else if (goal.isCensored(first) != goal.isCensored(second)) {
+            return goal.isCensored(second);
         }
         double base = second.value().mean();
         return goal.better(first.value().mean() - base) > gain * Math.abs(base);

@@ -1,7 +1,5 @@
 package dev.lockstep.tuning;
 
-import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.Maps;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.scenario.RunResult;
@@ -32,7 +30,6 @@ final class RunEvaluator implements Evaluator {
     private final TuningPlan plan;
     private final ScenarioTree source;
     private final ThresholdMeasure measure;
-    private final List<String> shown;
     private final int workers;
     private final SearchBudget budget;
     private final Function<Setting, SweepSink> sinks;
@@ -54,7 +51,6 @@ final class RunEvaluator implements Evaluator {
         this.plan = plan;
         this.source = source;
         this.measure = measure;
-        this.shown = plan.goal().otherMetrics(plan.scenario());
         this.workers = workers;
         this.budget = budget;
         this.sinks = sinks;
@@ -136,9 +132,7 @@ final class RunEvaluator implements Evaluator {
                     .filter(metric -> !bounds.constrains(metric.name()))
                     .toList();
             service.add(ServiceLevel.of(scenario, result, reach));
-            if (!shown.isEmpty()) {
-                metrics.add(ImmutableMap.copyOf(Maps.filterKeys(Measured.allOf(run), shown::contains)));
-            }
+            metrics.add(Measured.allOf(run));
         }
 
         Evaluation evaluation() {

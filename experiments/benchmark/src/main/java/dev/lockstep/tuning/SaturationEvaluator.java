@@ -68,7 +68,7 @@ final class SaturationEvaluator implements Evaluator {
         } else if (!own.failures().isEmpty()) {
             return new Evaluation(List.of(), List.of(), new TreeMap<>(), own.failures());
         }
-        List<Double> rates = new ArrayList<>();
+        List<Measured> rates = new ArrayList<>();
         try (SearchBudget.ActiveRuns active = budget.watch(() -> {})) {
             ProgressListener counting = (runs, guess, events) -> active.ended(0);
             ProgressListener progress =
@@ -77,7 +77,7 @@ final class SaturationEvaluator implements Evaluator {
             for (SeedSaturation seed : search.seeds()) {
                 Double rate = seed.keptRate();
                 // A seed that violates the bounds at every rate has a capacity of 0.
-                rates.add(rate == null ? 0 : rate);
+                rates.add(rate == null ? Measured.of(0) : Measured.of(rate).withLowerBound(seed.brokenRate() == null));
                 limits.putAll(setting, seed.crossed());
             }
         } catch (CancellationException stopped) {
@@ -88,10 +88,10 @@ final class SaturationEvaluator implements Evaluator {
             if (setting.changes().isEmpty()) {
                 throw tooShort;
             }
-            rates.addAll(Collections.nCopies(seeds.count(), Double.NaN));
+            rates.addAll(Collections.nCopies(seeds.count(), Measured.of(Double.NaN)));
         }
         return new Evaluation(
-                rates.stream().map(Measured::of).toList(),
+                rates,
                 rates.stream().map(rate -> 0.0).toList(),
                 new TreeMap<>(),
                 List.of(),

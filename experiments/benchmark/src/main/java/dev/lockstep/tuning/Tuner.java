@@ -1,5 +1,7 @@
 package dev.lockstep.tuning;
 
+import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.node.Internal;
 import dev.lockstep.saturation.SaturationPlan;
@@ -161,7 +163,13 @@ public final class Tuner {
     @Internal
     public Map<String, Estimate> metricsOfStep(int number) {
         Evaluation evaluation = byStep.get(number);
-        return evaluation == null ? Map.of() : MetricSample.estimates(plan.scenario(), evaluation.metrics());
+        return evaluation == null ? Map.of() : otherMetrics(evaluation);
+    }
+
+    private Map<String, Estimate> otherMetrics(Evaluation evaluation) {
+        List<String> shown = plan.goal().otherMetrics(plan.scenario());
+        return MetricSample.estimates(
+                plan.scenario(), Lists.transform(evaluation.metrics(), run -> Maps.filterKeys(run, shown::contains)));
     }
 
     /** Returns every setting that was measured, in order, and again if it ran with other seeds. */
@@ -177,7 +185,8 @@ public final class Tuner {
                     .map(capsule -> capsule.violation().invariant())
                     .distinct()
                     .toList();
-            return new MeasuredSetting(entry.setting(), entry.seeds(), null, Map.of(), checks, List.of(), null);
+            return new MeasuredSetting(
+                    entry.setting(), entry.seeds(), List.of(), List.of(), Map.of(), checks, List.of(), null);
         }
         Optional<String> loss = evaluator.entries().stream()
                 .filter(start -> start.setting().equals(Setting.START)
@@ -188,8 +197,9 @@ public final class Tuner {
         return new MeasuredSetting(
                 entry.setting(),
                 entry.seeds(),
-                value(evaluation),
-                MetricSample.estimates(plan.scenario(), evaluation.metrics()),
+                evaluation.observations(),
+                evaluation.metrics(),
+                otherMetrics(evaluation),
                 List.of(),
                 crossed(evaluation),
                 loss.orElse(null));

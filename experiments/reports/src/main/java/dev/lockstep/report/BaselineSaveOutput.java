@@ -62,6 +62,11 @@ public record BaselineSaveOutput(
     }
 
     @Override
+    public List<String> measures() {
+        return shown.measures();
+    }
+
+    @Override
     public String setUp(SweepPlan plan) {
         return shown.setUp(plan);
     }

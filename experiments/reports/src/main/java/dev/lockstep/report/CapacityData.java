@@ -5,11 +5,8 @@ import dev.lockstep.saturation.CellCapacity;
 import dev.lockstep.saturation.LoadPoint;
 import dev.lockstep.saturation.Saturation;
 import dev.lockstep.saturation.SaturationPlan;
-import dev.lockstep.sweep.Axis;
 import dev.lockstep.sweep.Cell;
-import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.SweepPlan;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,10 +15,10 @@ import java.util.OptionalDouble;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The capacities of a grid as JSON and CSV. Both have every cell, also if its search failed or did not end. */
+/** The capacities of a grid as JSON. It has every cell, also if its search failed or did not end. */
 final class CapacityData {
 
-    /** A cell, with its result unless it was interrupted, and one load if it has a curve. */
+    /** A cell, with its result unless it was interrupted, and the load at its capacity if it has a curve. */
     private record Row(Cell cell, Optional<CellCapacity> result, Optional<LoadPoint> load) {
 
         Optional<Saturation> saturation() {
@@ -36,22 +33,16 @@ final class CapacityData {
                     .map(OptionalDouble::getAsDouble)
                     .orElse(null);
         }
-
-        Optional<Estimate> estimate(String metric) {
-            return load.map(point -> point.measures().get(metric));
-        }
     }
 
     private final SweepPlan plan;
     private final SaturationPlan search;
     private final Map<Integer, CellCapacity> finished = new LinkedHashMap<>();
-    private final RunLogReport runs;
     private final RunLog log;
 
     CapacityData(SweepPlan plan, SaturationPlan search, List<CellCapacity> cells, RunLog log) {
         this.plan = plan;
         this.search = search;
-        this.runs = new RunLogReport(log);
         this.log = log;
         cells.forEach(cell -> finished.put(cell.cell().index(), cell));
     }
@@ -96,45 +87,5 @@ final class CapacityData {
         json.put("atCapacity", row.load().orElse(null));
         row.saturation().ifPresent(found -> json.putAll(new SaturationReport(found).toJson()));
         return json;
-    }
-
-    /** Returns a row for each load of each cell, or one for a cell that has no curve. */
-    List<String> csv() {
-        List<Row> rows = new ArrayList<>();
-        for (Cell cell : plan.cells()) {
-            Row whole = atCapacity(cell);
-            List<LoadPoint> curve = whole.result().map(CellCapacity::curve).orElse(List.of());
-            curve.forEach(load -> rows.add(new Row(cell, whole.result(), Optional.of(load))));
-            if (curve.isEmpty()) {
-                rows.add(whole);
-            }
-        }
-        SearchTable<Row> table =
-                new SearchTable<>(rows).column("cell", row -> row.cell().index());
-        for (Axis axis : plan.varying()) {
-            table.column(axis.path(), row -> row.cell().parameters().get(axis.path()));
-        }
-        table.column("verdict", this::verdict)
-                .column("caveat", row -> runs.marks(row.cell()))
-                .column("passes", row -> row.rate(Saturation::sustainedRate))
-                .column(
-                        "passes.bound",
-                        row -> row.saturation()
-                                .filter(found -> found.seedsAtLimit() > 0 && found.seedsWithoutLoad() == 0)
-                                .map(found -> Estimate.Bound.LOWER)
-                                .orElse(null))
-                .column("fails", row -> row.rate(Saturation::failingRate))
-                .column("offered", row -> row.load().map(LoadPoint::rate).orElse(null))
-                .column("runs", row -> row.load().map(LoadPoint::runs).orElse(null))
-                .column("boundsMet", row -> row.load().map(LoadPoint::kept).orElse(null))
-                .column(
-                        LoadPoint.SHORT_RUN_SECONDS,
-                        row -> row.estimate(LoadPoint.SHORT_RUN_SECONDS)
-                                .map(Estimate::mean)
-                                .orElse(null));
-        SaturationReport.columns(search)
-                .keySet()
-                .forEach(metric -> table.estimate(metric, row -> row.estimate(metric)));
-        return table.lines();
     }
 }

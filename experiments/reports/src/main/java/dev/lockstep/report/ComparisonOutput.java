@@ -38,6 +38,11 @@ public final class ComparisonOutput implements SweepOutput {
     }
 
     @Override
+    public List<String> measures() {
+        return measures;
+    }
+
+    @Override
     public void completed(SweepRun run) {
         comparison.completed(run);
     }
@@ -58,7 +63,7 @@ public final class ComparisonOutput implements SweepOutput {
                 comparison.compare(SweepMetrics.warnedAbout(shown, protocols)).warnings();
         Outcome outcome = report.outcome(result, shown, warnings, log);
         outcome.details().cost(SweepLines.costFacts("compare", result, execution, wallSeconds));
-        return outcome.fields(json);
+        return outcome.tableNotes(warnings).fields(json);
     }
 
     /** Returns the differences over all runs completed so far. */

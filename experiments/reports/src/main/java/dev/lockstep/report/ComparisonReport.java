@@ -2,15 +2,18 @@ package dev.lockstep.report;
 
 import com.google.common.collect.HashBasedTable;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Lists;
 import com.google.common.collect.Table;
 import dev.lockstep.comparison.ArmComparison;
 import dev.lockstep.comparison.Difference;
 import dev.lockstep.comparison.Numbers;
 import dev.lockstep.comparison.StoredComparison;
+import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.node.Internal;
 import dev.lockstep.page.Facts;
+import dev.lockstep.protocol.Metric;
 import dev.lockstep.runlog.RunLog;
 import dev.lockstep.sweep.ArmGrid;
 import dev.lockstep.sweep.Axis;
@@ -29,6 +32,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The report on how each arm differs from the first. */
 public final class ComparisonReport {
@@ -148,15 +152,7 @@ public final class ComparisonReport {
 
     private Outcome outcome(MetricRegistry metrics, List<String> shown, List<String> warnings) {
         MetricLabels labels = new MetricLabels(metrics);
-        Map<Row, Map<String, Estimate>> values = new LinkedHashMap<>();
-        for (Difference one : comparison.differences()) {
-            if (shown.contains(one.measure())) {
-                values.computeIfAbsent(new Row(comparison.first(), one.cell()), row -> new HashMap<>())
-                        .putIfAbsent(one.measure(), one.firstEstimate());
-                values.computeIfAbsent(new Row(one.arm(), one.cell()), row -> new HashMap<>())
-                        .put(one.measure(), one.otherEstimate());
-            }
-        }
+        Map<Row, Map<String, Estimate>> values = meansOf(shown);
         List<Map.Entry<Row, Map<String, Estimate>>> rows = List.copyOf(values.entrySet());
         TextTable table = new TextTable();
         rows.forEach(row -> table.row(new String[0]));
@@ -177,7 +173,41 @@ public final class ComparisonReport {
                         .flatMap(row -> row.values().stream())
                         .toList()));
         explain(outcome.summary(), shown, warnings);
-        return outcome;
+        return outcome.tableNotes(warnings)
+                .tabulated(names -> frame(Frames.metrics(metrics, names.isEmpty() ? shown : names)));
+    }
+
+    /** Returns the means over the pairs, for each cell and arm. */
+    private Frame frame(List<Metric> metrics) {
+        for (Metric metric : metrics) {
+            if (!measures().contains(metric.name())) {
+                throw new InvalidInputException(
+                        "metric=" + metric + " must be passed to --measure to be compared, or be one of " + measures());
+            }
+        }
+        Map<Row, Map<String, Estimate>> values = meansOf(Lists.transform(metrics, Metric::name));
+        List<String> axes = Lists.transform(comparison.axes(), Axis::path);
+        List<Frame.Row> rows = new ArrayList<>();
+        values.forEach((row, estimates) -> {
+            List<@Nullable Record> columns = new ArrayList<>();
+            metrics.forEach(metric -> columns.add(estimates.get(metric.name())));
+            List<String> labels = Lists.transform(axes, axis -> row.cell.getOrDefault(axis, ""));
+            rows.add(new Frame.Row(Frame.plus(labels, row.arm), columns, ""));
+        });
+        return Frame.of(Frame.plus(axes, arm), metrics, rows);
+    }
+
+    private Map<Row, Map<String, Estimate>> meansOf(List<String> metrics) {
+        Map<Row, Map<String, Estimate>> values = new LinkedHashMap<>();
+        for (Difference one : comparison.differences()) {
+            if (metrics.contains(one.measure())) {
+                values.computeIfAbsent(new Row(comparison.first(), one.cell()), row -> new HashMap<>())
+                        .putIfAbsent(one.measure(), one.firstEstimate());
+                values.computeIfAbsent(new Row(one.arm(), one.cell()), row -> new HashMap<>())
+                        .put(one.measure(), one.otherEstimate());
+            }
+        }
+        return values;
     }
 
     /** Returns what follows a value that differs from that of the first arm, such as {@code (+12 %)}; otherwise nothing. */

@@ -19,10 +19,14 @@ import dev.lockstep.page.Prose;
 import dev.lockstep.page.Series;
 import dev.lockstep.page.Tone;
 import dev.lockstep.page.Verdict;
+import dev.lockstep.protocol.Metric;
 import dev.lockstep.runlog.RunLog;
+import dev.lockstep.runlog.RunValues;
+import dev.lockstep.scenario.Scenario;
 import dev.lockstep.sweep.CellResult;
 import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.EstimateText;
+import dev.lockstep.sweep.Measured;
 import dev.lockstep.sweep.RunFigures;
 import dev.lockstep.threshold.ThresholdMeasure;
 import dev.lockstep.tuning.Hints;
@@ -33,11 +37,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The report on a scenario's bottleneck. */
 public final class DiagnosisReport {
+
+    private static final Metric GAIN = Metric.number(
+            "gain", "How much better the goal is than in the unchanged scenario, as a fraction of its mean there.");
 
     private final Diagnosis diagnosis;
     private final List<CellResult> arms;
@@ -90,7 +98,6 @@ public final class DiagnosisReport {
 
         Outcome outcome = new Outcome("Diagnosis of " + diagnosis.scenario().name(), details).json(this::toJson);
         List<Row> rows = rows();
-        outcome.searchTable(() -> csv(rows));
         if (arms.isEmpty() || arms.get(0).violations() == 0) {
             outcome.summary()
                     .showing(GoalText.metrics(diagnosis.goal(), metrics))
@@ -145,48 +152,86 @@ public final class DiagnosisReport {
         return ImmutableMap.of("change", row.change(), "measures", estimates);
     }
 
-    private List<String> csv(List<Row> rows) {
-        SearchTable<Row> table = new SearchTable<>(rows)
-                .column("change", Row::change)
-                .column(
-                        "setting",
-                        row -> row.remedy()
-                                .map(tried -> String.join(" ", tried.proposal().assignments()))
-                                .orElse(null))
-                .column(
-                        "whatIf",
-                        row -> row.remedy()
-                                .map(tried -> tried.proposal().isWhatIf())
-                                .orElse(null))
-                .column("limit", row -> row.remedy().map(Tried::limit).orElse(null))
-                .column("verdict", this::verdictOf)
-                .column("reason", row -> row.remedy().map(Tried::reason).orElse(null))
-                .column(
-                        "caveat",
-                        row -> row.arm() == null
-                                ? null
-                                : runs.marksWithChecks(row.arm().cell()))
-                .column(
-                        "runSeconds",
-                        row -> row.arm() == null
-                                ? null
-                                : (Object)
-                                        (row.arm().cell().scenario().duration().toMillis() / 1e3))
-                .estimate(goalMetric, row -> Optional.ofNullable(row.value()).filter(value -> !row.hasFailed()))
-                .estimate("gain", row -> row.remedy().map(Tried::gain));
-        Stream.concat(Stream.of(RunFigures.OPERATIONS_PER_SECOND), metrics.stream())
-                .filter(metric -> !metric.equals(goalMetric))
-                .distinct()
-                .forEach(metric -> table.estimate(metric, row -> row.estimate(metric)));
-        return table.lines();
+    /** Returns the table before the first run. Without names, it has no metrics, because the runs may choose the goal. */
+    @Internal
+    public static Frame columns(Scenario scenario, List<String> names) {
+        MetricRegistry known = MetricRegistry.of(scenario).with(List.of(GAIN));
+        return Frame.of(List.of("change", "effect", Frame.SEED), Frames.metrics(known, names), List.of());
     }
 
-    private String verdictOf(Row row) {
+    /** Returns a row for each change and seed, from the runs of the arms. Without names, it has the columns of the summary. */
+    @Internal
+    public Frame frame(RunValues values, List<String> names) {
+        List<Row> changes = rows();
+        List<String> shown = new ArrayList<>(List.of(goalMetric));
+        if (addsThroughput(changes.get(0))) {
+            shown.add(RunFigures.OPERATIONS_PER_SECOND);
+        }
+        shown.addAll(metrics);
+        shown.add(GAIN.name());
+        Frame columns = columns(diagnosis.scenario(), names.isEmpty() ? shown : names);
+        List<Frame.Row> rows = new ArrayList<>();
+        List<RunValues.Run> unchanged = arms.isEmpty() ? List.of() : values.runs(arms.get(0));
         // a short run of the unchanged scenario may have failed, which its arm does not include
-        boolean hasFailed = log.failed().stream().anyMatch(run -> run.cell().index() == 0);
-        return row.remedy()
-                .map(tried -> tried.isUncertain() ? "UNCERTAIN" : tried.effect().name())
-                .orElse(hasFailed ? "CHECK_FAILED" : "UNCHANGED");
+        boolean hasFailed = log.failed().stream().anyMatch(run -> run.cell().index() == 0)
+                && unchanged.stream().noneMatch(run -> run.verdict.equals(RunValues.FAILED));
+        for (Row change : changes) {
+            Tried tried = change.tried();
+            Optional<CellResult> arm =
+                    tried == null ? arms.stream().findFirst() : armsOf(tried).findFirst();
+            List<RunValues.Run> ofArm = arm.map(values::runs).orElse(List.of());
+            List<String> labels =
+                    tried == null ? List.of(GoalText.UNCHANGED, "") : List.of(title(tried), effect(tried));
+            for (int i = 0; i < diagnosis.seeds().count(); i++) {
+                RunValues.Run run = i < ofArm.size() ? ofArm.get(i) : null;
+                String verdict = run != null ? run.verdict : arm.isPresent() ? RunValues.INTERRUPTED : "";
+                Measured gain = run == null || i >= unchanged.size() ? null : gain(tried, unchanged.get(i), run);
+                Function<String, @Nullable Measured> ofRun =
+                        name -> name.equals(GAIN.name()) ? gain : run == null ? null : run.get(name);
+                boolean isFailed = tried == null && hasFailed;
+                rows.add(Frames.row(
+                                labels,
+                                diagnosis.seeds().at(i),
+                                columns.metrics(),
+                                isFailed ? name -> null : ofRun,
+                                isFailed ? RunValues.FAILED : verdict)
+                        .withCaveat(arm.map(one -> runs.marks(one.cell())).orElse("")));
+            }
+        }
+        return Frame.of(columns.labels(), columns.metrics(), rows);
+    }
+
+    /** Returns the gain with one seed, relative to the mean of the unchanged scenario, so that its mean is that of the summary. */
+    private @Nullable Measured gain(@Nullable Tried tried, RunValues.Run unchanged, RunValues.Run changed) {
+        Estimate mean = tried == null ? null : tried.gain();
+        Double base = diagnosis.value();
+        Measured before = unchanged.get(goalMetric);
+        Measured after = changed.get(goalMetric);
+        if (mean == null
+                || base == null
+                || before == null
+                || after == null
+                || (mean.bound() != null && !mean.isLowerBound())) {
+            return null;
+        }
+        double sign = diagnosis.goal().isMaximized() ? 1 : -1;
+        return new Measured(
+                        sign * (after.value() - before.value()),
+                        before.isLowerBound() || after.isLowerBound(),
+                        mean.unreliable() == null ? 0 : before.cliff() + after.cliff(),
+                        mean.unreliable() != null && (before.dependsOnLeader() || after.dependsOnLeader()))
+                .dividedBy(Math.abs(base));
+    }
+
+    private Stream<CellResult> armsOf(Tried tried) {
+        return arms.stream()
+                .filter(one ->
+                        one.cell().parameters().containsValue(tried.proposal().text()));
+    }
+
+    private static String title(Tried tried) {
+        return (tried.proposal().isWhatIf() ? "what if: " : "")
+                + tried.proposal().text();
     }
 
     /** A row of the table. The unchanged scenario has no proposal, and a rejected proposal has no arm. */
@@ -194,10 +239,6 @@ public final class DiagnosisReport {
             @Nullable Tried tried,
             @Nullable CellResult arm,
             @Nullable Estimate value) {
-
-        Optional<Tried> remedy() {
-            return Optional.ofNullable(tried);
-        }
 
         String change() {
             return tried == null ? GoalText.UNCHANGED : tried.proposal().text();
@@ -222,12 +263,8 @@ public final class DiagnosisReport {
         List<Row> rows = new ArrayList<>();
         rows.add(row(null, arms.stream().findFirst(), diagnosis.value(), diagnosis.lowerBound()));
         for (Tried tried : diagnosis.tried()) {
-            Optional<CellResult> arm = arms.stream()
-                    .filter(one -> one.violations() == 0)
-                    .filter(one -> one.cell()
-                            .parameters()
-                            .containsValue(tried.proposal().text()))
-                    .findFirst();
+            Optional<CellResult> arm =
+                    armsOf(tried).filter(one -> one.violations() == 0).findFirst();
             rows.add(row(tried, arm, tried.value(), tried.lowerBound()));
         }
         return rows;
@@ -257,8 +294,7 @@ public final class DiagnosisReport {
     private TextTable table(List<Row> rows) {
         TextTable table = new TextTable().text("change").row(GoalText.UNCHANGED);
         for (Tried tried : diagnosis.tried()) {
-            table.row((tried.proposal().isWhatIf() ? "what if: " : "")
-                    + tried.proposal().text());
+            table.row(title(tried));
         }
         if (addsThroughput(rows.get(0))) {
             table.figures("throughput (op/s)", rows, row -> cell(row.throughput()));

@@ -1,5 +1,6 @@
 package dev.lockstep.report;
 
+import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.node.Internal;
 import dev.lockstep.page.Block;
 import dev.lockstep.page.Fact;
@@ -24,6 +25,10 @@ public final class StudyReport {
     public StudyReport(String title) {
         outcome = new Outcome(title, report);
         outcome.summary().setUp("study: " + title);
+        outcome.tabulated(names -> {
+            throw new InvalidInputException("a study has no table, because its results have different columns:"
+                    + " call table or report on the result of a section");
+        });
     }
 
     /** Adds a section with the summary of a result, and on a page with its first {@code mainSections} sections. */

@@ -73,6 +73,7 @@ public final class Summary {
     private final List<String> notesAlone = new ArrayList<>();
 
     private ShownMetrics shown = ShownMetrics.ALL;
+    private List<String> metrics = List.of();
 
     /** The findings as a page shows them. */
     private final List<Block> findingBlocks = new ArrayList<>();
@@ -188,9 +189,15 @@ public final class Summary {
     }
 
     /** Declares the metrics of the table. */
-    Summary showing(List<String> metrics) {
-        shown = ShownMetrics.of(metrics);
+    Summary showing(List<String> names) {
+        metrics = names;
+        shown = ShownMetrics.of(names);
         return this;
+    }
+
+    /** Returns the metrics of the table, or none if it has not declared them. */
+    public List<String> metrics() {
+        return metrics;
     }
 
     /** Adds a line such as the fingerprint. */

@@ -38,6 +38,11 @@ public interface SweepOutput extends SweepSink {
         return List.of();
     }
 
+    /** Returns the metrics that the user has requested; empty for the defaults. */
+    default List<String> measures() {
+        return List.of();
+    }
+
     /** Returns extra columns for the rows of the cells. Called after all runs have ended. */
     default CellColumns columns() {
         return CellColumns.NONE;

@@ -4,10 +4,7 @@ import dev.lockstep.metric.MetricLabel;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.page.Fact;
 import dev.lockstep.sweep.Estimate;
-import dev.lockstep.threshold.ThresholdMeasure;
-import dev.lockstep.tuning.Goal;
 import dev.lockstep.tuning.MeasuredSetting;
-import dev.lockstep.tuning.Parameter;
 import dev.lockstep.tuning.Setting;
 import dev.lockstep.tuning.Tuner;
 import dev.lockstep.tuning.Tuning;
@@ -16,8 +13,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -123,43 +118,5 @@ record TuningMeasurements(
 
     private MetricLabel label(String metric) {
         return MetricLabel.of(MetricRegistry.of(tuning.plan().scenario()), metric);
-    }
-
-    /** Returns a row for each setting and the seeds with which it ran. */
-    List<String> csv(Function<Setting, String> caveats) {
-        SearchTable<MeasuredSetting> table = new SearchTable<>(settings);
-        for (Parameter parameter : tuning.plan().parameters()) {
-            table.column(
-                    parameter.path(), row -> row.setting().changes().getOrDefault(parameter.path(), parameter.start()));
-        }
-        ThresholdMeasure goal = tuning.plan().goal().measure();
-        table.column("seeds", row -> row.seeds().text())
-                .column("verdict", this::verdict)
-                .column("reason", TuningMeasurements::reason)
-                .column("caveat", row -> caveats.apply(row.setting()))
-                .estimate(goal == null ? Goal.SATURATION : goal.figure(), row -> Optional.ofNullable(row.value()));
-        metrics.forEach(metric ->
-                table.estimate(metric, row -> Optional.ofNullable(row.metrics().get(metric))));
-        return table.lines();
-    }
-
-    private String verdict(MeasuredSetting row) {
-        if (!row.failedChecks().isEmpty()) {
-            return "CHECK_FAILED";
-        } else if (!row.crossed().isEmpty()) {
-            return "CROSSED";
-        } else if (row.setting().equals(Setting.START)) {
-            return "UNCHANGED";
-        }
-        // a setting that failed with the held-out seeds is not recommended, whatever the others showed
-        return row.setting().equals(tuning.setting()) && tuning.held() && tuning.keepsBounds() ? "BEST" : "NOT_CHOSEN";
-    }
-
-    private static String reason(MeasuredSetting row) {
-        return String.join(
-                "; ",
-                Stream.of(row.failedChecks().stream(), row.crossed().stream(), Stream.ofNullable(row.loss()))
-                        .flatMap(Function.identity())
-                        .toList());
     }
 }

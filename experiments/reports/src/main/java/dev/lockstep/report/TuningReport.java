@@ -37,6 +37,7 @@ import java.io.PrintStream;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -131,10 +132,10 @@ public final class TuningReport {
                                 + log.name(saved.run().cell(), saved.run().seed()))));
         facts.add(new Fact("runs", tuner.runs() + ", including any probes, sample and validation"));
         outcome.details().gap().cost(new Facts(facts));
-        List<Setting> leading = List.of(Setting.START, tuning.setting());
+        Map<Setting, Cell> logged = new HashMap<>(Map.of(Setting.START, rows.get(0)));
+        logged.computeIfAbsent(tuning.setting(), changed -> rows.get(1));
         return outcome.fields(measured.fields())
-                .searchTable(() -> measured.csv(setting ->
-                        leading.contains(setting) ? runs.marksWithChecks(rows.get(leading.indexOf(setting))) : ""));
+                .tabulated(new TuningFrames(tuning, measured.settings(), logged, log)::of);
     }
 
     private Outcome outcome(
@@ -401,7 +402,7 @@ public final class TuningReport {
             return text + "; BREAKS " + String.join(", ", verification.crossed()) + " with some of them";
         }
         Estimate found = verification.found();
-        if (found != null && found.isLowerBound()) {
+        if (found != null && found.isLowerBound() && (goal.measure() != null || verification.gain() == null)) {
             return text + "; a lower bound shows no gain";
         }
         Estimate gain = verification.gain();

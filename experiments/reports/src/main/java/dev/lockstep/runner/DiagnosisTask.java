@@ -8,10 +8,12 @@ import dev.lockstep.bottleneck.Effect;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.report.DiagnosisReport;
+import dev.lockstep.report.Frame;
 import dev.lockstep.report.Outcome;
 import dev.lockstep.report.SetUpText;
 import dev.lockstep.report.SweepLines;
 import dev.lockstep.runlog.RunLog;
+import dev.lockstep.runlog.RunValues;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.checks.RunChecks;
@@ -64,6 +66,10 @@ public final class DiagnosisTask implements StudyTask {
     private ProgressListener polling = ProgressListener.NONE;
     private ProgressListener progress = ProgressListener.NONE;
     private SweepSink recorder = SweepSink.NONE;
+
+    /** The metrics of the latest comparison. */
+    private RunValues values = new RunValues();
+
     private long plannedRuns;
     private long events;
     private @Nullable Diagnosis diagnosis;
@@ -85,6 +91,11 @@ public final class DiagnosisTask implements StudyTask {
     }
 
     @Override
+    public Optional<Frame> tableColumns(List<String> metrics) {
+        return Optional.of(DiagnosisReport.columns(scenario, metrics));
+    }
+
+    @Override
     public Outcome run(RunLog log, EntryPoint entry) {
         polling = log.polling();
         progress = log.takeProgress();
@@ -101,20 +112,21 @@ public final class DiagnosisTask implements StudyTask {
                 hasOriginalFailed || runs.stream().map(SweepRun::result).anyMatch(RunChecks::violatesSafety);
         Duration length = result.plan().cells().get(0).scenario().duration();
         runs.forEach(run -> add(run, length, log));
-        Outcome outcome = new DiagnosisReport(diagnosis(), result.cells(), log, entry::hint)
-                .outcome(SweepLines.costFacts(
+        DiagnosisReport report = new DiagnosisReport(diagnosis(), result.cells(), log, entry::hint);
+        Outcome outcome = report.outcome(SweepLines.costFacts(
                         "diagnose", result, runs.size() - result.runs(), phase.workers(), wallSeconds, cpuSeconds))
+                .tabulated(names -> report.frame(values, names))
                 .fields(fields(length, hasFailed, wallSeconds, cpuSeconds));
         if (!isComplete()) {
             outcome.interrupted("interrupted: " + NumberFormats.countedOf(runs.size(), plannedRuns, "run"));
         }
         if (!length.equals(scenario.duration())) {
-            outcome.summary()
-                    .answer(List.of("short runs of " + DurationText.format(length)
-                            + (isComplete()
-                                    ? "; runs of " + DurationText.format(scenario.duration())
-                                            + " gave the evidence and confirmed the result"
-                                    : ", not confirmed")));
+            List<String> remark = List.of("short runs of " + DurationText.format(length)
+                    + (isComplete()
+                            ? "; runs of " + DurationText.format(scenario.duration())
+                                    + " gave the evidence and confirmed the result"
+                            : ", not confirmed"));
+            outcome.tableNotes(remark).summary().answer(remark);
         }
         if (!hasOriginalFailed && failedRuns() > 0) {
             outcome.toleratingFailures(!hasFailed)
@@ -167,10 +179,15 @@ public final class DiagnosisTask implements StudyTask {
     }
 
     private SweepResult compare(BottleneckAnalysis analysis, SweepExecution execution, int reusedRuns) {
+        values = new RunValues();
         SweepResult result = begin(execution, runs.size() + execution.plan().runs() - reusedRuns)
                 .run(run -> {
                     count(run);
                     analysis.completed(run);
+                    values.add(
+                            run.cell(),
+                            run.result(),
+                            RunValues.verdict(run.result().status()));
                 });
         diagnosis = analysis.diagnosis();
         return result;

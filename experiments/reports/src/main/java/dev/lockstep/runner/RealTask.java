@@ -5,6 +5,8 @@ import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.recording.Recorder;
+import dev.lockstep.report.Frame;
+import dev.lockstep.report.Frames;
 import dev.lockstep.report.Outcome;
 import dev.lockstep.report.RealOutcome;
 import dev.lockstep.report.SetUpText;
@@ -27,6 +29,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -104,6 +107,11 @@ public final class RealTask implements StudyTask {
     @Override
     public boolean isRealTime() {
         return true;
+    }
+
+    @Override
+    public Optional<Frame> tableColumns(List<String> names) {
+        return Optional.of(Frames.columns(plan, registry, names));
     }
 
     @Override

@@ -2,9 +2,9 @@ package dev.lockstep.runner;
 
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.report.Frame;
+import dev.lockstep.report.FrameFiles;
 import dev.lockstep.report.Outcome;
 import dev.lockstep.runlog.RunLog;
-import dev.lockstep.store.AtomicFiles;
 import dev.lockstep.sweep.SweepFolder;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,7 +61,7 @@ public final class SavedSearch implements StudyTask {
             requireFree(entry.hint("--out ", "saveTo="), directory);
             Outcome outcome = search.run(log.savingTo(SweepFolder.capsules(directory)), entry);
             Path table = directory.resolve(TABLE);
-            AtomicFiles.write(table, String.join("\n", outcome.searchTable()) + "\n");
+            FrameFiles.write(outcome.savedTable(), table, false);
             outcome.summary().footer("table", table.toString());
             return outcome;
         });

@@ -3,7 +3,9 @@ package dev.lockstep.runner;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.report.Frame;
 import dev.lockstep.report.Outcome;
+import dev.lockstep.report.TuningFrames;
 import dev.lockstep.report.TuningReport;
 import dev.lockstep.runlog.RunLog;
 import dev.lockstep.scenario.RunNote;
@@ -66,6 +68,11 @@ public final class TuningTask implements StudyTask {
         Map<String, String> ranges = new LinkedHashMap<>();
         plan.parameters().forEach(parameter -> ranges.put(parameter.path(), parameter.values()));
         return new Plan(scenario.name(), TuningReport.setUp(plan), List.of(Cell.of(0, ranges, scenario)), 0);
+    }
+
+    @Override
+    public Optional<Frame> tableColumns(List<String> metrics) {
+        return Optional.of(TuningFrames.columns(plan, metrics));
     }
 
     @Override

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import dev.lockstep.metric.Metrics;
 import dev.lockstep.pbft.PbftOptions;
+import dev.lockstep.protocol.Metric;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.workload.Workloads;
@@ -38,6 +40,16 @@ class ScorecardTest {
                         "[2] default costs typically gave 6.7 times the throughput of real etcd, at worst 38; see calibrate")
                 .containsPattern("rejects forged values +no +yes +no")
                 .containsPattern("3 \\(1, 0\\) +4 \\(1, 1\\) +2 \\(1, 0\\)");
+    }
+
+    @Test
+    void theTableHasTheNumbersAndFootnotesOfTheSummary() {
+        DataTable means = RESULT.table().means();
+
+        assertThat(means.labels("protocol")).containsExactly("raft", "pbft", "gossip");
+        assertThat(means.column(Metrics.MESSAGES_PER_OPERATION)[1]).isEqualTo(mean("pbft", "messagesPerOperation"));
+        assertThat(means.toString()).contains("peakOperationsPerSecond", "default costs typically gave");
+        assertThatThrownBy(() -> RESULT.table(Metric.number("lostWrite", ""))).hasMessageContaining("lostWrites");
     }
 
     @Test

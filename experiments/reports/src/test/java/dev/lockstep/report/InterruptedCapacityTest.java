@@ -12,6 +12,7 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.sweep.Axis;
 import dev.lockstep.sweep.Cell;
+import dev.lockstep.sweep.Measured;
 import dev.lockstep.sweep.Sweep;
 import dev.lockstep.sweep.SweepPlan;
 import java.io.ByteArrayOutputStream;
@@ -38,8 +39,14 @@ class InterruptedCapacityTest {
 
         assertThat(outcome.status()).isEqualTo(Outcome.Status.INTERRUPTED);
         assertThat(outcome.page("").toString()).contains("interrupted: 1 of 2 cells", "at least 1,000,000");
-        assertThat(outcome.searchTable().get(1)).startsWith("0,3,INTERRUPTED,,,,");
-        assertThat(outcome.searchTable().get(2)).startsWith("1,5,AT_LIMIT,,1000000.0,LOWER,,");
+        Frame table = outcome.savedTable();
+        assertThat(table.problems()).contains("interrupted: 1 of 2 cells");
+        assertThat(table.rows()).extracting(Frame.Row::verdict).containsExactly("interrupted", "");
+        assertThat(table.rows().get(0).values()).containsOnlyNulls();
+        assertThat(outcome.table(List.of()).rows())
+                .filteredOn(row -> row.labels().equals(List.of("5", "1")))
+                .extracting(row -> row.values().get(0))
+                .containsExactly(Measured.of(1e6).withLowerBound(true));
     }
 
     @Test

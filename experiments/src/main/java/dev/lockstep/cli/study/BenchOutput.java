@@ -79,6 +79,11 @@ final class BenchOutput implements SweepOutput {
     }
 
     @Override
+    public List<String> measures() {
+        return measures;
+    }
+
+    @Override
     public String setUp(SweepPlan plan) {
         return SetUpText.ofCases(plan);
     }

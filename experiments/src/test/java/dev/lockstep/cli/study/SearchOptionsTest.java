@@ -82,9 +82,9 @@ class SearchOptionsTest {
 
         assertThat(output.exitCode).isOne();
         assertThat(output.json().get("cells").findValuesAsText("verdict")).endsWith("AT_LIMIT", "CHECK_FAILED");
-        assertThat(table()).extracting(row -> row.get("passes.bound")).endsWith("LOWER", "");
+        assertThat(table()).extracting(row -> row.get("capacityMark")).endsWith("lowerBound", "");
         assertThat(table().get(table().size() - 1))
-                .containsEntry("passes", "")
+                .containsEntry("capacity", "")
                 .containsEntry("operationsPerSecond", "");
     }
 
@@ -109,7 +109,7 @@ class SearchOptionsTest {
                 .get("measured");
         Map<String, String> unchanged = table().get(0);
         Map<String, String> nearer = table().stream()
-                .filter(row -> "half the network delay".equals(row.get("change")))
+                .filter(row -> row.getOrDefault("change", "").endsWith("half the network delay"))
                 .findFirst()
                 .orElseThrow();
 
@@ -117,7 +117,7 @@ class SearchOptionsTest {
         assertThat(measured.at("/0/measures/latencyMeanMillis/mean").doubleValue())
                 .isEqualTo(mean(unchanged));
         assertThat(mean(unchanged) - mean(nearer)).isCloseTo(5, withinPercentage(10));
-        assertThat(nearer).containsEntry("verdict", "HELPED");
+        assertThat(nearer).containsEntry("effect", "helped");
     }
 
     @Test
@@ -132,8 +132,8 @@ class SearchOptionsTest {
         assertThat(before - after).isCloseTo(8, withinPercentage(10));
         assertThat(table())
                 .filteredOn(row -> "3..4".equals(row.get("seeds")))
-                .extracting(row -> row.get("verdict") + " " + mean(row))
-                .containsExactly("UNCHANGED " + before, "BEST " + after);
+                .extracting(row -> row.get("setting") + " " + mean(row))
+                .containsExactly("unchanged " + before, "best " + after);
     }
 
     @ParameterizedTest
@@ -156,7 +156,7 @@ class SearchOptionsTest {
         assertThat(output.out)
                 .contains(folder.resolve("out/capsules/capsule-faulty").toString());
         assertThat(folder.resolve("out/capsules")).isNotEmptyDirectory();
-        assertThat(table()).extracting(row -> row.get("verdict")).containsExactly("CHECK_FAILED");
+        assertThat(table()).extracting(row -> row.get("verdict")).containsExactly("FAILED");
     }
 
     @ParameterizedTest
@@ -197,7 +197,7 @@ class SearchOptionsTest {
             assertThat(folder.resolve("java" + i + "/search.csv"))
                     .hasSameTextualContentAs(folder.resolve("command" + i + "/search.csv"))
                     .content()
-                    .contains("latencyMeanMillis.bound");
+                    .contains("latencyMeanMillisMark");
         }
         assertThatThrownBy(experiment.saveTo(folder.resolve("java0"))::diagnose)
                 .hasMessageStartingWith("saveTo=")

@@ -3,29 +3,26 @@ package dev.lockstep.experiment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.metric.Metrics;
 import dev.lockstep.protocol.Metric;
+import dev.lockstep.runlog.RunValues;
 import dev.lockstep.saturation.SeedSaturation;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.CellResult;
-import dev.lockstep.sweep.Seeds;
-import dev.lockstep.sweep.SweepRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.NoSuchElementException;
 import java.util.OptionalDouble;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class SeedValuesTest {
+class RunValuesTest {
 
     private static final Scenario SERVER = Scenario.fromYaml("""
             name: server
@@ -117,20 +114,16 @@ class SeedValuesTest {
     @Test
     void aLargeExperimentStoresOnlyTheChosenMetrics() {
         int runs = 100;
-        SeedValues values = new SeedValues(Seeds.range(1, runs), List.of(Metrics.MESSAGES.name()), runs - 1);
+        RunValues values = new RunValues(Metrics.MESSAGES.name()::equals, runs - 1);
         Cell cell = Cell.of(0, Map.of(), SERVER);
-        SweepRun run = new SweepRun(0, cell, Runner.run(SERVER, 1), new FaultPlan(List.of()), null, 0);
+        RunResult run = Runner.run(SERVER, 1);
         for (int i = 0; i < runs; i++) {
-            values.completed(run);
+            values.add(cell, run, "");
         }
-        CellResult all = new CellResult(cell, runs, 0, Map.of(), 0);
+        List<RunValues.Run> all = values.runs(new CellResult(cell, runs, 0, Map.of(), 0));
 
-        assertThat(values.of(all, Metrics.MESSAGES.name()).values())
-                .hasSize(runs)
-                .allMatch(value -> value.isPresent());
-        assertThatThrownBy(() -> values.of(all, Metrics.BYTES.name()))
-                .isInstanceOf(NoSuchElementException.class)
-                .hasMessageContaining("measure()");
+        assertThat(all).hasSize(runs).allMatch(one -> one.get(Metrics.MESSAGES.name()) != null);
+        assertThatThrownBy(() -> all.get(0).get(Metrics.BYTES.name())).hasMessageContaining("measure()");
     }
 
     @Test
