@@ -1,5 +1,6 @@
 package dev.lockstep.experiment;
 
+import com.google.common.collect.Maps;
 import static dev.lockstep.metric.Metrics.LATENCY_MEAN;
 import static dev.lockstep.metric.Metrics.LATENCY_P50;
 import static dev.lockstep.metric.Metrics.LATENCY_P99;
@@ -96,7 +97,7 @@ class ResultTablesTest {
         assertThat(overloaded.verdict()).isEqualTo("crossed threshold");
         assertThat(overloaded.caveat()).isNotEmpty();
         assertThat(result.toString().lines())
-                .anyMatch(line -> line.strip().startsWith("400 ") && line.endsWith(overloaded.caveat()));
+                .anyMatch(line -> line.strip().startsWith("400 ") && line.strip().endsWith(overloaded.caveat()));
         assertThat(table.problems()).contains("A THRESHOLD WAS CROSSED");
     }
 
@@ -250,9 +251,15 @@ class ResultTablesTest {
                 .isEqualTo(result.outcome().summary().metrics());
         assertThat(means.rows()).hasSameSizeAs(cells);
         for (int i = 0; i < cells.size(); i++) {
-            Map<String, Estimate> estimates = cells.get(i).measures();
+            CellResult cell = cells.get(i);
+            // the summary also shows the mean of a part of the seeds, with their number
+            Map<String, Estimate> ofAll = Maps.filterValues(cell.measures(), mean -> mean.runs() == cell.runs());
             assertThat(means.rows().get(i).values())
-                    .isEqualTo(Lists.transform(means.metrics(), metric -> estimates.get(metric.name())));
+                    .isEqualTo(Lists.transform(means.metrics(), metric -> ofAll.get(metric.name())));
+            means.metrics().stream()
+                    .map(Metric::name)
+                    .filter(name -> cell.measures().containsKey(name) && !ofAll.containsKey(name))
+                    .forEach(name -> assertThat(means.notes()).anyMatch(note -> note.contains(name)));
         }
         assertInSummary(result, means);
     }
