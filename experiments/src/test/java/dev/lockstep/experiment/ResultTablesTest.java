@@ -1,6 +1,5 @@
 package dev.lockstep.experiment;
 
-import com.google.common.collect.Maps;
 import static dev.lockstep.metric.Metrics.LATENCY_MEAN;
 import static dev.lockstep.metric.Metrics.LATENCY_P50;
 import static dev.lockstep.metric.Metrics.LATENCY_P99;
@@ -12,9 +11,12 @@ import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
 import dev.lockstep.comparison.Difference;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.metric.ResourceMetrics;
+import dev.lockstep.metric.Sent;
+import dev.lockstep.metric.Signal;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.report.Frame;
 import dev.lockstep.report.GridOutput;
@@ -79,6 +81,17 @@ class ResultTablesTest {
     }
 
     @Test
+    void anOwnMetricMustHaveBeenMeasured() {
+        Metric traffic = Signal.of(Sent.class).sum("traffic");
+        ExperimentResult result = SERVER.measure(traffic).run();
+
+        assertEstimatesOfCells(result);
+        assertThat(result.table(traffic).means().column(traffic))
+                .containsExactly(result.estimate(traffic).mean());
+        assertThatThrownBy(() -> SERVER.run().table(traffic)).hasMessageContaining("must be passed to measure");
+    }
+
+    @Test
     void aResumedSweepHasTheSameTable() {
         Experiment saved = SERVER.vary(RATE, 10, 200).saveTo(folder.resolve("out"));
         String first = saved.run().table().toString();
@@ -97,7 +110,8 @@ class ResultTablesTest {
         assertThat(overloaded.verdict()).isEqualTo("crossed threshold");
         assertThat(overloaded.caveat()).isNotEmpty();
         assertThat(result.toString().lines())
-                .anyMatch(line -> line.strip().startsWith("400 ") && line.strip().endsWith(overloaded.caveat()));
+                .anyMatch(
+                        line -> line.strip().startsWith("400 ") && line.strip().endsWith(overloaded.caveat()));
         assertThat(table.problems()).contains("A THRESHOLD WAS CROSSED");
     }
 
@@ -255,7 +269,10 @@ class ResultTablesTest {
             // the summary also shows the mean of a part of the seeds, with their number
             Map<String, Estimate> ofAll = Maps.filterValues(cell.measures(), mean -> mean.runs() == cell.runs());
             assertThat(means.rows().get(i).values())
-                    .isEqualTo(Lists.transform(means.metrics(), metric -> ofAll.get(metric.name())));
+                    .isEqualTo(means.metrics().stream()
+                            .map(Metric::name)
+                            .map(ofAll::get)
+                            .toList());
             means.metrics().stream()
                     .map(Metric::name)
                     .filter(name -> cell.measures().containsKey(name) && !ofAll.containsKey(name))
