@@ -32,6 +32,8 @@ final class CorrectedCommand {
     private static final Pattern ASSIGNMENT = Pattern.compile("[A-Za-z][\\w.-]*=.+", Pattern.DOTALL);
     private static final Pattern BOUND = Pattern.compile("[A-Za-z][\\w.-]*\\s*[<>].+");
     private static final Pattern REPORT = Pattern.compile("(?i)[^=]+\\.(html|md)");
+    private static final Pattern TABLE = Pattern.compile("(?i)[^=]+\\.(csv|tex)");
+    private static final Pattern FIGURE = Pattern.compile("(?i)[^=]+\\.(svg|pdf|png)(:.*)?");
     private static final int MIN_ABBREVIATION = 3;
 
     private final CommandLine command;
@@ -163,10 +165,11 @@ final class CorrectedCommand {
     /** Returns the option and value that an unknown option stands for. Its name is better evidence than its value. */
     private Optional<List<String>> meant(String name, String value) {
         if (!isVisible(SET)) {
-            return Optional.empty();
+            return outputOption(value).map(option -> List.of(option, value));
         }
         return assignment(name + "=" + value)
                 .or(() -> flag(value))
+                .or(() -> outputOption(value).map(option -> List.of(option, value)))
                 .or(() -> assignment(value))
                 .or(() -> sharedOption(value).filter(this::isVisible).map(option -> List.of(option, value)))
                 .or(() -> fields.get().misspelled(name).flatMap(path -> assignment(path + "=" + value)));
@@ -177,6 +180,16 @@ final class CorrectedCommand {
         return Optional.ofNullable(option("--" + value))
                 .filter(option -> !option.hidden() && option.arity().max() == 0)
                 .map(option -> List.of("--" + value));
+    }
+
+    /** Returns the option that writes a table or a figure of this name. A command has both or neither. */
+    private Optional<String> outputOption(String value) {
+        if (!isVisible(PlotOption.NAME)) {
+            return Optional.empty();
+        } else if (FIGURE.matcher(value).matches()) {
+            return Optional.of(PlotOption.NAME);
+        }
+        return TABLE.matcher(value).matches() ? Optional.of("--report") : Optional.empty();
     }
 
     private Optional<String> sharedOption(String value) {

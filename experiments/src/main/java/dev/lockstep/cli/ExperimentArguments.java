@@ -30,7 +30,7 @@ final class ExperimentArguments {
 
     /** Adds the arguments to a command, and returns that of each setting. */
     static Map<Setting, ArgSpec> addTo(
-            CommandSpec command, Verb verb, Map<Setting, String> descriptions, ExportOption export) {
+            CommandSpec command, Verb verb, Map<Setting, String> descriptions, ExportOption export, PlotOption plot) {
         ExperimentArguments declared = new ExperimentArguments(command, verb, descriptions);
         declared.addOperand();
         declared.addCellOptions();
@@ -38,6 +38,10 @@ final class ExperimentArguments {
         CommandSpec.forAnnotatedObject(export)
                 .options()
                 .forEach(option -> command.addOption(declared.placed(Setting.EXPORT, option.toBuilder())));
+        OptionSpec figure = declared.placed(
+                Setting.PLOT, CommandSpec.forAnnotatedObject(plot).findOption(PlotOption.NAME).toBuilder());
+        command.addOption(figure);
+        declared.arguments.put(Setting.PLOT, figure);
         return declared.arguments;
     }
 

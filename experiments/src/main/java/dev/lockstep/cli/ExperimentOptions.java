@@ -74,7 +74,8 @@ public final class ExperimentOptions {
     }
 
     void addTo(CommandSpec command) {
-        arguments = ExperimentArguments.addTo(command, verb, descriptions, export);
+        arguments = ExperimentArguments.addTo(
+                command, verb, descriptions, export, session.reports().plotOption());
     }
 
     // The arguments as typed
@@ -132,6 +133,12 @@ public final class ExperimentOptions {
         return export;
     }
 
+    /** Rejects whatever records the runs, in a mode that cannot do so. */
+    public void rejectExportsWith(String mode) {
+        session.reports().rejectRecordedWith(mode);
+        export.rejectWith(mode);
+    }
+
     private ArgSpec argument(Setting setting) {
         return Objects.requireNonNull(arguments.get(setting));
     }
@@ -164,7 +171,13 @@ public final class ExperimentOptions {
      * @param registry the metrics that the command can measure in a scenario
      */
     public Scenario scenario(Function<Scenario, MetricRegistry> registry) {
-        return MeasureOption.measuring(measures(), bind(assignments()), registry);
+        Scenario scenario = bind(assignments());
+        return MeasureOption.measuring(selection(measures(), () -> registry.apply(scenario)), scenario, registry);
+    }
+
+    /** Selects metrics to show, by name or by constant. The runs also record those of {@code --plot}. */
+    public MetricSelection selection(List<String> shown, Supplier<MetricRegistry> known) {
+        return session.reports().recording(MetricConstants.select(shown, known), known);
     }
 
     /** Returns the experiment, with one cell or several. Its cells are validated when it is prepared. */
@@ -177,7 +190,7 @@ public final class ExperimentOptions {
         TypedGrid grid = new TypedGrid(entry(), scenarios(), split.get(), arms(), variants);
         // in compare, a list replaces a single value of its field
         Setup cells = (verb == Verb.COMPARE ? grid : grid.requireSingleValuesKept()).setup();
-        MetricSelection selection = MetricConstants.select(
+        MetricSelection selection = selection(
                 measures(), () -> cells.cells(Seeds.range(1, 1)).plan().metrics());
         return cells.withOptions(seeds().map(Seeds::parse).orElse(null), selection, thresholds(), workers(), out());
     }
@@ -224,7 +237,7 @@ public final class ExperimentOptions {
             case LIST -> !split.get().lists().isEmpty();
             case PROTOCOL -> !scenarios().isEmpty() && scenarios().stream().allMatch(ExperimentOptions::isProtocol);
             case SCENARIO -> !scenarios().stream().allMatch(ExperimentOptions::isProtocol);
-            case EXPORT -> export.isGiven();
+            case EXPORT -> export.isGiven() || session.reports().firstRecorded().isPresent();
             default ->
                 arguments.containsKey(setting)
                         && !argument(setting).stringValues().isEmpty();
@@ -259,10 +272,12 @@ public final class ExperimentOptions {
         }
     }
 
-    private String typed(Setting setting) {
+    /** Returns how the command line gives a setting, for a message. */
+    public String typed(Setting setting) {
         return switch (setting) {
             case SCENARIO, PROTOCOL -> String.join(" ", scenarios());
             case LIST -> "the list " + split.get().lists().get(0);
+            case EXPORT -> session.reports().firstRecorded().orElse(setting.option());
             default -> setting.option();
         };
     }

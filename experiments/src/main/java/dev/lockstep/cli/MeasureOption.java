@@ -23,11 +23,11 @@ public final class MeasureOption {
 
     /** Returns the scenario with the selected metrics, for a command that shows them. */
     public Scenario applyTo(Scenario scenario, Function<Scenario, MetricRegistry> registry) {
-        return measuring(measures, scenario, registry);
+        return measuring(MetricConstants.select(measures, () -> registry.apply(scenario)), scenario, registry);
     }
 
-    static Scenario measuring(List<String> measures, Scenario scenario, Function<Scenario, MetricRegistry> registry) {
-        MetricSelection selection = MetricConstants.select(measures, () -> registry.apply(scenario));
+    static Scenario measuring(
+            MetricSelection selection, Scenario scenario, Function<Scenario, MetricRegistry> registry) {
         Scenario measured = MetricRegistry.measuring(scenario, selection);
         selection.names().forEach(name -> registry.apply(measured).require("--measure", name));
         return measured;

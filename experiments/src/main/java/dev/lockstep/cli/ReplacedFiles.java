@@ -28,7 +28,7 @@ public final class ReplacedFiles {
 
     /** The options that name outputs. */
     static final Set<String> OUTPUT_OPTIONS =
-            Set.of("--report", "--picture", "--flame-graph", "--csv", "--export", "--out");
+            Set.of("--report", "--plot", "--picture", "--flame-graph", "--csv", "--export", "--out");
 
     /** The files that commands read from a directory: capsules, stored runs and sweeps. */
     private static final String STORED = ".*\\.jsonl?|(runs|timing)\\.csv";
@@ -80,6 +80,8 @@ public final class ReplacedFiles {
             }
         } else if (option.equals("--export")) {
             writes(new File(value.substring(value.indexOf('=') + 1)), writer);
+        } else if (option.equals(PlotOption.NAME)) {
+            writes(new File(PlotOption.fileOf(value)), writer);
         } else if (OUTPUT_OPTIONS.contains(option)) {
             writes(new File(value), writer);
         } else if (option.equals("--shrink") && command.name().equals("run")) {

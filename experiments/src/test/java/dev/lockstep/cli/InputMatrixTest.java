@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine.Model.CommandSpec;
@@ -91,11 +92,10 @@ class InputMatrixTest {
                 new Sample("--arm nodes=7", s -> assertThat(s.ran("nodes")).contains("7")));
         samples.put(
                 Setting.EXPORT,
-                new Sample(
-                        "--export timeline=DIR/timeline.csv",
-                        s -> assertThat(s.directory.resolve("timeline.csv"))
-                                .content()
-                                .contains("fromSeconds")));
+                new Sample("--export timeline=DIR/timeline.csv --plot DIR/requests.svg:cdf=latency", s -> {
+                    assertThat(s.directory.resolve("timeline.csv")).content().contains("fromSeconds");
+                    assertThat(s.directory.resolve("requests.svg")).content().contains("fraction of requests");
+                }));
         samples.put(
                 Setting.LIST,
                 new Sample("--set nodes=3,7", s -> assertThat(s.ran("nodes")).contains("3", "7")));
@@ -137,11 +137,15 @@ class InputMatrixTest {
                         s -> assertThat(s.directory.resolve("out")).isDirectoryContaining("glob:**.{csv,json}")));
         samples.put(
                 Setting.REPORT,
-                new Sample(
-                        "--report DIR/report.md",
-                        s -> assertThat(s.directory.resolve("report.md"))
-                                .content()
-                                .contains("|")));
+                new Sample("--report DIR/report.md --report DIR/table.csv --report DIR/table.tex", s -> {
+                    assertThat(s.directory.resolve("report.md")).content().contains("|");
+                    assertThat(s.directory.resolve("table.csv")).content().containsPattern("\\n.*\\d\\.\\d");
+                    assertThat(s.directory.resolve("table.tex")).content().contains("\\begin{tabular}");
+                }));
+        samples.put(Setting.PLOT, new Sample("--plot DIR/default.svg --plot DIR/named.svg:y=latency.max", s -> {
+            assertThat(s.directory.resolve("default.svg")).content().contains("<svg", "<path");
+            assertThat(s.directory.resolve("named.svg")).content().contains("max latency (ms)");
+        }));
         return samples;
     }
 
@@ -236,6 +240,15 @@ class InputMatrixTest {
         assertThat(session.ran("nodes")).contains("7");
     }
 
+    @ParameterizedTest
+    @EnumSource(Verb.class)
+    void aMisspelledFigureIsRefusedBeforeTheFirstRun(Verb verb) {
+        Session session = execute(command(verb, Setting.PLOT) + " --plot DIR/f.svg:x=seed,y=latency.p500");
+
+        assertThat(session.exitCode).as(session.text).isEqualTo(2);
+        assertThat(session.text.lines()).singleElement().asString().contains("did you mean latency.p50");
+    }
+
     @Test
     void aScenarioThatTheUserDidNotNameIsCalledAnExample() {
         assertThat(execute("baseline compare DIR/baseline.json --real").text)
@@ -260,7 +273,7 @@ class InputMatrixTest {
     @Test
     void everySharedOptionIsASetting() {
         CommandSpec command = CommandSpec.create();
-        ExperimentArguments.addTo(command, Verb.SWEEP, Map.of(), new ExportOption());
+        ExperimentArguments.addTo(command, Verb.SWEEP, Map.of(), new ExportOption(), new PlotOption());
 
         assertThat(command.options())
                 .extracting((OptionSpec option) -> OptionNames.of(option).get(0))

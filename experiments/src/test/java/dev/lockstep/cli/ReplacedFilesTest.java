@@ -61,6 +61,8 @@ class ReplacedFilesTest {
         return Stream.of(
                 new Clash("run ~s.yaml --export requests=~o.csv", "o.csv", "t.csv"),
                 new Clash("run ~s.yaml --report ~o.html", "o.html", "s.yaml"),
+                new Clash("run ~s.yaml --plot ~o.svg:y=p99", "o.svg", "s.yaml"),
+                new Clash("sweep ~s.yaml --report ~o.csv", "o.csv", "t.csv"),
                 new Clash("run ~s.yaml --picture ~o.json", "o.json", "t.csv"),
                 new Clash("run ~s.yaml --out ~d", "d/run.json", "s.yaml"),
                 new Clash("run ~s.yaml --shrink --out ~d", "d/x-seed-1-shrunk.yaml", "s.yaml"),
@@ -105,7 +107,7 @@ class ReplacedFilesTest {
         PrintStream stream = new PrintStream(printed, true, StandardCharsets.UTF_8);
         List<String> options = HelpTopics.commands(Lockstep.commandLine(new Terminal(stream, stream)))
                 .flatMap(command -> command.getCommandSpec().options().stream())
-                .filter(option -> option.paramLabel().matches(".*(FILE|DIR)") || option.type() == Path.class)
+                .filter(option -> option.paramLabel().matches(".*(FILE|DIR)(\\[.*)?") || option.type() == Path.class)
                 .map(OptionSpec::longestName)
                 .filter(name -> !INPUT_OPTIONS.contains(name))
                 .toList();

@@ -87,6 +87,13 @@ class MethodMatrixTest {
         samples.put(Setting.REPORT, new Sample(e -> e, result -> {
             result.report(report);
             assertThat(report).content().contains("matrix", "|");
+            result.report(directory.resolve("table.csv"));
+            assertThat(directory.resolve("table.csv")).content().containsPattern("\\n.*\\d\\.\\d");
+        }));
+        samples.put(Setting.PLOT, new Sample(e -> e, result -> {
+            DataTable table = result.table(Metrics.THROUGHPUT, Metrics.LATENCY_MAX);
+            table.plot(Metrics.THROUGHPUT).save(directory.resolve("figure.svg"));
+            assertThat(directory.resolve("figure.svg")).content().containsPattern(SHOWN_METRIC);
         }));
         samples.put(
                 Setting.CONTROL,

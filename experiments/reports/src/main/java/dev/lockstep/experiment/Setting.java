@@ -30,7 +30,9 @@ public enum Setting {
     THRESHOLD("--threshold", "threshold"),
     PARALLEL("--parallel", "parallel"),
     OUT("--out", "saveTo"),
-    REPORT("--report", "report");
+    REPORT("--report", "report"),
+    /** A figure of the table. One over time or over requests is also an {@link #EXPORT}. */
+    PLOT("--plot", "table");
 
     private final String option;
     private final String method;

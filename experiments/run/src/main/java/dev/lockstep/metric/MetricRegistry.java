@@ -17,6 +17,7 @@ import dev.lockstep.scenario.MetricSelection;
 import dev.lockstep.scenario.NewerMetrics;
 import dev.lockstep.scenario.ProcessMetric;
 import dev.lockstep.scenario.Protocols;
+import dev.lockstep.scenario.ResourceValues;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
@@ -504,7 +505,13 @@ public final class MetricRegistry {
         if (!members.isEmpty()) {
             return "; choose one of " + String.join(", ", members);
         }
-        List<String> similar = similar(name);
+        // on real threads, cpu means what was measured, and not the modeled cpuMaxShare
+        List<String> measured = byName.keySet().stream()
+                .filter(known -> known.startsWith(ResourceValues.PREFIX + "per_replica_"))
+                .filter(known -> isPart(name.toLowerCase(Locale.ROOT), known.replace('_', ' ')))
+                .limit(MAX_SUGGESTIONS)
+                .toList();
+        List<String> similar = measured.isEmpty() ? similar(name) : measured;
         return similar.isEmpty()
                 ? "; the nearest names are "
                         + String.join(", ", Suggestions.nearest(name, spellings(), MAX_SUGGESTIONS))

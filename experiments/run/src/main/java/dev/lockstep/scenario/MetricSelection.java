@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * The metrics that a user has asked to measure. A scenario carries them to its runs and to the scenarios that are derived from it, but
  * they affect neither its equality nor its files.
  *
- * @param names all selected metrics, in order
+ * @param names the metrics to show, in order
  * @param added those that a run records only on request
  * @param constants the field from which an added metric was loaded, by the metric's name
  */
@@ -40,7 +40,7 @@ public record MetricSelection(List<String> names, List<Metric> added, Map<String
 
     /** Returns the scenario with this selection instead of its own, unless this one is empty. */
     public Scenario applyTo(Scenario scenario) {
-        return names.isEmpty()
+        return names.isEmpty() && added.isEmpty()
                 ? scenario
                 : scenario.toBuilder().unset(scenario.unset().withOrigin(this)).unvalidated();
     }
@@ -73,6 +73,19 @@ public record MetricSelection(List<String> names, List<Metric> added, Map<String
         return new MetricSelection(
                         names, Stream.concat(added.stream(), Stream.of(metric)).toList(), fields)
                 .with(metric.name());
+    }
+
+    /**
+     * Returns a selection whose runs also record the added metrics of another. It shows the same metrics.
+     *
+     * @throws InvalidInputException if two added metrics have one name
+     */
+    public MetricSelection recording(MetricSelection other) {
+        MetricSelection all = this;
+        for (Metric metric : other.added) {
+            all = all.with(metric, other.constants.get(metric.name()));
+        }
+        return new MetricSelection(names, all.added, all.constants);
     }
 
     /** Selects the metrics that a gate needs, among those that a run may otherwise only sample. */

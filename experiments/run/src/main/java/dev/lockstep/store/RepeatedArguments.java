@@ -16,15 +16,17 @@ public final class RepeatedArguments {
     private RepeatedArguments() {}
 
     /**
-     * Returns arguments that execute the same runs once, and replace neither the reports nor the saved results. A resumed
+     * Returns arguments that execute the same runs once, and replace neither the reports and figures nor the saved results. A resumed
      * sweep keeps its directory, which determines its runtime revision.
      */
     public static List<String> of(List<String> typed) {
         boolean isResumed = typed.contains("--resume");
+        boolean hasExport = typed.stream().anyMatch(word -> isOption(word, "--export"));
         List<String> words = new ArrayList<>();
         for (Iterator<String> rest = typed.iterator(); rest.hasNext(); ) {
             String word = rest.next();
-            if (isOption(word, REPORT)) {
+            // without an export, --every was that of a figure, and would be refused
+            if (isOption(word, REPORT) || isOption(word, "--plot") || (isOption(word, "--every") && !hasExport)) {
                 valueOf(word, rest);
             } else if (isOption(word, OUT) && !isResumed) {
                 words.addAll(List.of(OUT, Path.of(valueOf(word, rest), "again").toString()));

@@ -115,7 +115,7 @@ public final class HistoryTrendsCommand extends Subcommand {
         } else {
             trends.forEach(trend -> new TrendReport(trend, shown).print(session.out()));
         }
-        session.writeReport(command -> TrendsPage.of(trends, shown, period, days, command));
+        session.reports().writePages(command -> TrendsPage.of(trends, shown, period, days, command));
         return failOn.isEmpty() ? ExitCode.HELD : verdict(trends, shown, isComplete);
     }
 

@@ -29,7 +29,7 @@ record RealGrid(
     /** Validates the whole grid, runs it, and returns the exit code. */
     int run() {
         if (inputs.isGiven(Setting.EXPORT)) {
-            throw needsOneRun(Setting.EXPORT.option());
+            throw needsOneRun(inputs.typed(Setting.EXPORT));
         }
         options.watch.optionOfOneRun().ifPresent(option -> {
             throw needsOneRun(option);

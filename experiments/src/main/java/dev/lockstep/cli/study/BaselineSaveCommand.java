@@ -177,7 +177,8 @@ public final class BaselineSaveCommand extends Subcommand {
     }
 
     private SweepExecution measuring(SweepExecution cases) {
-        return cases.measuring(gate.selection(inputs.measures(), cases.plan()));
+        return cases.measuring(
+                session.reports().recording(gate.selection(inputs.measures(), cases.plan()), cases.plan()::metrics));
     }
 
     private @Nullable Costs measureCosts(SweepPlan plan, int repeat, Summary summary) {

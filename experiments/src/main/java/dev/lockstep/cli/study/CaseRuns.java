@@ -36,7 +36,7 @@ final class CaseRuns {
                     "--set must not have a parameter of the experiment, because a baseline stores only scenarios");
         }
         if (!execution.isSimulatedLocally()) {
-            inputs.export().rejectWith("a suite that has real cases; select others with --case");
+            inputs.rejectExportsWith("a suite that has real cases; select others with --case");
             // the command that repeats the worst run would simulate it
             if (!bounds.isEmpty()) {
                 throw new InvalidInputException(
@@ -44,7 +44,7 @@ final class CaseRuns {
             }
         }
         if (execution.plan().alone() > 0) {
-            inputs.export().rejectWith("long-running cases, whose heap it would enlarge; skip them with --quick");
+            inputs.rejectExportsWith("long-running cases, whose heap it would enlarge; skip them with --quick");
         }
         this.thresholds = Thresholds.parse(bounds, execution.plan().metrics());
         this.exports = SweepExport.claim(execution.plan(), false, inputs, session);

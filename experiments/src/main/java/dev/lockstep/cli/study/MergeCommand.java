@@ -61,7 +61,7 @@ public final class MergeCommand extends Subcommand {
     private final ThresholdOption thresholds = new ThresholdOption();
 
     public MergeCommand(Terminal terminal) {
-        super(terminal, SharedOption.SUMMARY, SharedOption.JSON, SharedOption.REPORT);
+        super(terminal, SharedOption.SUMMARY, SharedOption.JSON, SharedOption.PLOT, SharedOption.REPORT);
     }
 
     @Override
@@ -70,15 +70,20 @@ public final class MergeCommand extends Subcommand {
         if (ExplorationMerge.appliesTo(folders)) {
             if (!measures.isEmpty()
                     || !thresholds.texts().isEmpty()
-                    || !session.reportFiles().isEmpty()) {
+                    || !session.reports().files().isEmpty()
+                    || session.command().commandLine().getParseResult().hasMatchedOption("--plot")) {
                 throw new InvalidInputException(
-                        "--measure, --threshold and --report must not be set for the shards of an exploration");
+                        "--measure, --threshold, --report and --plot must not be set for the shards of an exploration");
             }
             return ExplorationMerge.run(folders, out, session);
         }
+        session.reports()
+                .rejectRecordedWith("merge; merge without it, then add it to the sweep's own command, with --out " + out
+                        + " --resume");
         SweepFolder.requireFree(out);
         try (ShardedSweep shards = ShardedSweep.open(folders)) {
-            MetricSelection selection = MetricConstants.select(measures, shards.plan()::metrics);
+            MetricSelection selection = session.reports()
+                    .recording(MetricConstants.select(measures, shards.plan()::metrics), shards.plan()::metrics);
             measures = selection.names();
             shards.measure(selection);
             SweepPlan plan = shards.plan();

@@ -109,6 +109,10 @@ final class ScorecardOptions {
                                 : "protocols, such as raft pbft gossip" + onRealThreads(option, inputs)));
             }
         }
+        if (areProtocols && inputs.isGiven(Setting.EXPORT)) {
+            throw new InvalidInputException(inputs.typed(Setting.EXPORT)
+                    + " applies only when comparing scenarios, not protocols; " + alternative(inputs));
+        }
         if (areProtocols && isGiven("--stored", session)) {
             throw new InvalidInputException("--stored applies only when comparing scenarios, not protocols");
         }
@@ -226,11 +230,11 @@ final class ScorecardOptions {
     /** Runs the scorecard and returns the exit code. Its page and capsules go to {@code out}, if that is given. */
     static int run(ScorecardPlan plan, int workers, @Nullable Path out, CommandSession session) {
         Path directory = out == null ? DEFAULT_DIRECTORY : out;
-        boolean needsPage = out != null || (session.reportFiles().isEmpty() && !session.isJson());
+        boolean needsPage = out != null || (session.reports().files().isEmpty() && !session.isJson());
         session.claimOutput(out);
         if (needsPage) {
             OptionValues.createOutputDirectory(directory);
-            session.addReport(directory.resolve("scorecard.html"));
+            session.reports().add(directory.resolve("scorecard.html"));
         }
         return ExitCode.of(CommandEntryPoint.run(new ScorecardTask(plan, workers, directory), session), session);
     }

@@ -66,7 +66,7 @@ final class SweepExport implements SweepSink {
     /** Returns the exports of a sweep, and claims its {@code --out} directory, which must have no sweep unless that is resumed. */
     static Exports claim(SweepPlan plan, boolean isResumed, ExperimentOptions inputs, CommandSession session) {
         if (plan.choice().experiment() != null) {
-            inputs.export().rejectWith("a sweep of experiment parameters");
+            inputs.rejectExportsWith("a sweep of experiment parameters");
         }
         Path out = inputs.out();
         Exports exports = inputs.export().parse(session, out, List.of());

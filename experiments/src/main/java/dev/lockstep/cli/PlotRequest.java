@@ -1,0 +1,194 @@
+package dev.lockstep.cli;
+
+import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.Suggestions;
+import dev.lockstep.experiment.Figure;
+import dev.lockstep.metric.MetricLabel;
+import dev.lockstep.protocol.Metric;
+import dev.lockstep.report.DataCharts;
+import dev.lockstep.report.Frame;
+import dev.lockstep.scenario.syntax.ShortFields;
+import dev.lockstep.sweep.Axis;
+import dev.lockstep.sweep.Cell;
+import dev.lockstep.sweep.NumericAxis;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One value of {@code --plot}. It is drawn from tables, which a function gives for any names of metrics, and for none with those of the
+ * summary.
+ *
+ * @param text the value as it was typed
+ * @param x a label or a metric; null for the table's default
+ * @param metrics the names of {@code y} or {@code cdf}; empty for the table's default
+ * @param logarithmic has the letter of each logarithmic axis
+ */
+record PlotRequest(
+        String text, Path file, @Nullable String x, List<String> metrics, boolean isCumulative, String logarithmic) {
+
+    /** Returns whether it shows metrics over time. */
+    boolean isOverTime() {
+        return DataCharts.SECONDS.equals(x);
+    }
+
+    /** Returns whether it shows the distribution of the latency over the requests. */
+    boolean isOfRequests() {
+        return isCumulative && metrics.equals(List.of("latency"));
+    }
+
+    /** Returns whether it needs recorders in the runs, as {@code --export} does. */
+    boolean isRecorded() {
+        return isOverTime() || isOfRequests();
+    }
+
+    /** Returns a copy over time, unless it has an x axis. */
+    PlotRequest overTimeByDefault() {
+        return x != null || isCumulative
+                ? this
+                : new PlotRequest(text, file, DataCharts.SECONDS, metrics, false, logarithmic);
+    }
+
+    /** Returns a copy whose names of metrics, also on the x axis, are replaced. */
+    PlotRequest renamed(Function<String, String> name) {
+        return new PlotRequest(
+                text,
+                file,
+                x == null ? null : name.apply(x),
+                metrics.stream().map(name).toList(),
+                isCumulative,
+                logarithmic);
+    }
+
+    /** Returns the names that may be those of metrics. */
+    Stream<String> names() {
+        return Stream.concat(Stream.ofNullable(x), metrics.stream());
+    }
+
+    /**
+     * Rejects what cannot be drawn from tables with these columns.
+     *
+     * @param cells have the values of the parameters, if they are known
+     */
+    void require(Function<List<String>, Frame> columns, List<Cell> cells) {
+        Frame table = columns.apply(metrics);
+        if (!metrics.isEmpty()) {
+            requireOneUnit(table.metrics());
+        }
+        if (isCumulative && !table.isByRun()) {
+            throw new InvalidInputException(
+                    "cdf needs a value for each seed, but the table of these metrics has means");
+        }
+        String label = x == null ? null : label(x, table, columns).orElse(null);
+        if (label != null && logarithmic.contains("x")) {
+            List<String> values = cells.stream()
+                    .flatMap(cell -> Stream.ofNullable(cell.parameters().get(label)))
+                    .distinct()
+                    .toList();
+            if (!values.isEmpty() && NumericAxis.of(new Axis(label, values)).isEmpty()) {
+                throw new InvalidInputException(
+                        "log=x needs numbers, but " + label + " has " + String.join(", ", values));
+            }
+        }
+    }
+
+    static void requireOneUnit(List<Metric> shown) {
+        if (shown.stream()
+                        .map(metric -> MetricLabel.of(metric).unit())
+                        .distinct()
+                        .count()
+                > 1) {
+            throw new InvalidInputException(
+                    "the metrics " + shown + " must have one unit to share an axis; give each its own --plot");
+        }
+    }
+
+    /** Draws the figure of the tables of a result. */
+    void save(Function<List<String>, Frame> tables) {
+        Frame table = tables.apply(metrics);
+        String label = x == null ? null : label(x, table, tables).orElse(null);
+        if (x == null || label != null) {
+            save(table, label, metrics.isEmpty() ? firstWithValues(table) : table.metrics());
+        } else {
+            Frame both = tables.apply(names().toList());
+            save(DataCharts.against(both, tables.apply(List.of(x)).metrics().get(0), table.metrics()));
+        }
+    }
+
+    /** Draws metrics of a table over a label, or their distributions. */
+    void save(Frame table, @Nullable String label, List<Metric> shown) {
+        if (table.rows().isEmpty() || shown.isEmpty()) {
+            throw new InvalidInputException("no run has given a value");
+        }
+        save(isCumulative ? DataCharts.cumulative(table, shown) : DataCharts.over(table, label, shown));
+    }
+
+    private void save(DataCharts.Plot plot) {
+        Figure figure = logarithmic.contains("x") ? new Figure(plot).logX() : new Figure(plot);
+        (logarithmic.contains("y") ? figure.logY() : figure).save(file);
+    }
+
+    private static List<Metric> firstWithValues(Frame table) {
+        Predicate<Metric> hasValue =
+                metric -> table.rows().stream().anyMatch(row -> row.values().get(table.columnOf(metric)) != null);
+        return Stream.concat(table.metrics().stream().filter(hasValue), table.metrics().stream())
+                .limit(1)
+                .toList();
+    }
+
+    /** Returns the label that a name stands for, or empty if it is a metric. Only the label's exact name comes before a metric. */
+    private Optional<String> label(String name, Frame table, Function<List<String>, Frame> tables) {
+        if (table.labels().contains(name)) {
+            return Optional.of(name);
+        }
+        try {
+            var unused = tables.apply(List.of(name));
+        } catch (InvalidInputException noMetric) {
+            List<String> meant =
+                    table.labels().stream().filter(label -> spells(name, label)).toList();
+            if (meant.size() == 1) {
+                return Optional.of(meant.get(0));
+            }
+            String similar = Suggestions.didYouMean(name, table.labels());
+            throw new InvalidInputException(
+                    "x=" + name + " must be a metric, or one of the columns that vary: "
+                            + String.join(", ", table.labels())
+                            + (similar.isEmpty() && meant.isEmpty() ? "; " + noMetric.getMessage() : similar),
+                    noMetric);
+        }
+        if (metrics.isEmpty()) {
+            throw new InvalidInputException("x=" + name + " is a metric, so y=METRIC must name the other axis");
+        }
+        return Optional.empty();
+    }
+
+    /** Returns whether a name is the short or the full path of a field, or its end, in any style. */
+    private static boolean spells(String name, String path) {
+        String typed = ShortFields.shortened(name);
+        return Stream.of(path, ShortFields.shortened(path)).anyMatch(spelling -> {
+            String rest = spelling;
+            while (!Suggestions.isSameName(typed, rest) && rest.contains(".")) {
+                rest = rest.substring(rest.indexOf('.') + 1);
+            }
+            return Suggestions.isSameName(typed, rest);
+        });
+    }
+
+    /** Runs a validation, and names this option in its error. */
+    void validating(Runnable validation) {
+        try {
+            validation.run();
+        } catch (InvalidInputException e) {
+            throw new InvalidInputException(this + ": " + e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public String toString() {
+        return PlotOption.NAME + " " + text;
+    }
+}

@@ -1,0 +1,171 @@
+package dev.lockstep.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.base.Splitter;
+import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.metric.Request;
+import dev.lockstep.metric.Signal;
+import dev.lockstep.protocol.Metric;
+import dev.lockstep.store.RepeatedArguments;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** {@code --plot} and the tables of {@code --report}. In a command, {@code ~} stands for the temporary directory. */
+class PlotOptionTest {
+    static final Metric QUICK = Signal.of(Request.class).share("quickShare", request -> true);
+
+    @TempDir
+    private Path directory;
+
+    private record Output(int exitCode, String out, String err) {}
+
+    @BeforeEach
+    void writeScenario() throws IOException {
+        Files.writeString(
+                directory.resolve("s.yaml"),
+                "{name: plot, protocol: raft, nodes: 3, duration: 3s, workload: {rate: 20}}");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            C:\\x\\f.pdf:x=nodes | C:\\x\\f.pdf
+            C:\\x\\f.pdf | C:\\x\\f.pdf
+            C:f.svg | C:f.svg
+            a.b:c/f.svg:y=latency.p50 | a.b:c/f.svg
+            12:30.svg | 12:30.svg
+            nodes=3.svg:cdf=p99 | nodes=3.svg
+            """)
+    void theFileEndsAtTheColonAfterItsExtension(String text, String file) {
+        assertThat(PlotOption.fileOf(text)).isEqualTo(file);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            run ~s.yaml --plot ~f.jpg | must end in .svg
+            run ~s.yaml --plot x=nodes | must have the form FILE
+            run ~s.yaml --plot ~f.svg:x=seed:y=p99 | must have the form FILE
+            run ~s.yaml --plot ~f.svg:cfd=p99 | the key cfd is unknown
+            run ~s.yaml --plot ~f.svg:log=z | log=x, log=y or log=xy
+            run ~s.yaml --plot ~f.svg:cdf=p99,x=seed | must not combine cdf
+            run ~s.yaml --plot ~s.yaml/f.svg | writable directory
+            run ~s.yaml --plot ~f.svg:y=thruput | did you mean throughput
+            run ~s.yaml --plot ~f.svg:y=messagesPerOperation | cannot be recorded over time
+            run ~s.yaml --plot ~f.svg --plot ~f.svg:y=p99 | must name another file
+            run ~s.yaml --plot ~f.html --report ~f.html | must name another file
+            run ~s.yaml --plot ~f.html --picture ~f.html | must name another file
+            run ~s.yaml --plot ~f.html --export timeline=~f.html | must name another file
+            run ~s.yaml --report ~f.pdf | --plot
+            run ~s.yaml --figure ~f.png | did you mean --plot?
+            sweep ~s.yaml --csv ~f.csv | did you mean --report?
+            sweep ~s.yaml --out ~d --report ~d/runs.csv | must name another file
+            sweep ~s.yaml --set nodes=3,5 --plot ~f.svg:x=nodse | did you mean nodes?
+            sweep ~s.yaml --set nodes=3,5 --plot ~f.svg:x=throughput | y=METRIC must name
+            sweep ~s.yaml --set nodes=3,5 --plot ~f.svg:y=p99,throughput | must have one unit
+            sweep ~s.yaml --set shuffleTies=false,true --plot ~f.svg:x=shuffleTies,log=x | log=x needs numbers
+            saturate ~s.yaml --plot ~f.svg:x=seconds | run
+            real ~s.yaml --seeds 1..2 --plot ~f.svg:cdf=latency | requires a single run
+            real ~s.yaml --measure cpu | per_replica_operation_cpu_us
+            real ~s.yaml --measure heap | per_replica_heap_mib
+            compare raft pbft --plot ~f.svg:cdf=latency | only when comparing scenarios
+            predict ~s.yaml --report ~f.csv | has no table
+            bench --growth --report ~f.tex | cannot be combined with --growth
+            """)
+    void badInputIsRefusedBeforeTheFirstRun(String command, String message) {
+        Output output = execute(command);
+
+        assertThat(output.exitCode).as(output.err).isEqualTo(2);
+        assertThat(output.err).contains(message);
+        assertThat(output.out).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            run ~s.yaml --plot ~f.svg | time (s)
+            run ~s.yaml --every 500ms --seeds 1..2 --plot ~f.svg:y=p50,p99 | time (s)
+            run ~s.yaml --seeds 1..3 --plot ~f.svg:cdf=p99 | fraction of runs
+            run ~s.yaml --set nodes=3,5 --plot ~f.svg:cdf=latency | nodes=5
+            sweep ~s.yaml --seeds 1 --set workload.rate=10,20 --plot ~f.svg:x=workload.openLoop.rate | workload.rate
+            sweep ~s.yaml --seeds 1 --set workload.openLoop.rate=10,20 --plot ~f.svg:x=workload.rate | .rate
+            sweep ~s.yaml --seeds 1 --set workload.rate=10,20 --plot ~f.svg:x=throughput,y=p99,log=y | p99 latency (ms)
+            """)
+    void aFigureShowsWhatItsKeysName(String command, String label) {
+        Output output = execute(command);
+
+        assertThat(output.exitCode).as(output.err).isZero();
+        assertThat(directory.resolve("f.svg")).content().contains(label);
+    }
+
+    @Test
+    void aConstantIsRecordedWithoutChangingTheRunsOrTheSummary() {
+        String sweep = "sweep ~s.yaml --set nodes=3,5 --seeds 1..2 --summary";
+
+        Output plain = execute(sweep);
+        Output plotted = execute(sweep + " --plot ~f.svg:y=" + getClass().getName() + ".QUICK");
+
+        assertThat(plotted.out
+                        .lines()
+                        .filter(line -> line.matches(" .*|fingerprint.*"))
+                        .toList())
+                .isNotEmpty()
+                .isEqualTo(plain.out
+                        .lines()
+                        .filter(line -> line.matches(" .*|fingerprint.*"))
+                        .toList());
+        assertThat(directory.resolve("f.svg"))
+                .content()
+                .containsIgnoringCase("quick")
+                .doesNotContain("no value");
+    }
+
+    @Test
+    void aCrossedThresholdMarksEveryFileAndLeavesTheJsonPure() {
+        Output output = execute("run ~s.yaml --seeds 1..2 --threshold p50<1us --json --report ~t.csv"
+                + " --plot ~f.svg --plot ~g.svg:x=seconds");
+
+        assertThat(output.exitCode).isOne();
+        assertThat(LockstepMapper.json().readTree(output.out).isObject()).isTrue();
+        assertThat(output.out).doesNotContain(".svg");
+        for (String file : List.of("t.csv", "f.svg", "g.svg")) {
+            assertThat(directory.resolve(file)).content().containsIgnoringCase("crossed");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"p50<1s, 2", "p50<1us, 1"})
+    void aFigureThatFailsAfterTheRunsCostsNothingElse(String threshold, int exitCode) {
+        // the report makes a directory of the first figure's name
+        Output output = execute("run ~s.yaml --seeds 1..2 --threshold " + threshold
+                + " --report ~f.svg/r.md --plot ~f.svg --plot ~g.svg");
+
+        assertThat(output.exitCode).isEqualTo(exitCode);
+        assertThat(output.err).contains("f.svg was not written");
+        assertThat(directory.resolve("g.svg")).exists();
+    }
+
+    @Test
+    void aRepeatedCommandReplacesNoFigure() {
+        assertThat(RepeatedArguments.of(List.of("run", "raft", "--plot", "f.svg", "--every", "1s", "--plot=g.svg")))
+                .containsExactly("run", "raft");
+    }
+
+    private Output execute(String command) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
+        String[] words = Splitter.on(' ').splitToList(command + " --history none").stream()
+                .map(word -> word.replace("~", directory + "/"))
+                .toArray(String[]::new);
+        int exitCode = Lockstep.execute(words, new PrintStream(out, true, UTF_8), new PrintStream(err, true, UTF_8));
+        return new Output(exitCode, out.toString(UTF_8), err.toString(UTF_8));
+    }
+}
