@@ -42,7 +42,7 @@ class CorrectedCommandTest {
             value = {
                 "run raft --nodes 7 --colour red | --colour is unknown; the options are --set, ",
                 "run pbft --heartbeat-interval 50ms | --heartbeat-interval is unknown; the options are",
-                "sweep raft --csv out.csv | the options are",
+                "sweep raft --csv out.txt | the options are",
                 "run raft --label env=test | --label is unknown; the options are",
                 "run raft --duraton 1s --duration 2s | did you mean --duration?",
                 "run raft --timeout 1s | costs.timeout=... or ",

@@ -249,7 +249,7 @@ class ExportTest {
             run ~s.yaml --export traffic=~t.csv --every 1s | requires --export timeline
             real ~s.yaml --export utilization=~t.csv | requires a simulation
             real ~s.yaml --export traffic=~t.csv | requires a simulation
-            compare raft pbft --export timeline=~t.csv | a scorecard
+            compare raft pbft --export timeline=~t.csv | sweep raft --set protocol=raft,pbft --export
             compare --stored ~a ~b --every 1s | --stored
             replay --all ~a --export timeline=~t.csv | --all
             sweep queueing --set experiment.loads=[0.3],[0.6] --set experiment.laws=[M_M_1] --export timeline=~t.csv | experiment parameters

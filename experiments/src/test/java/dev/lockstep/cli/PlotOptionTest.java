@@ -73,7 +73,7 @@ class PlotOptionTest {
             sweep ~s.yaml --set nodes=3,5 --plot ~f.svg:x=throughput | y=METRIC must name
             sweep ~s.yaml --set nodes=3,5 --plot ~f.svg:y=p99,throughput | must have one unit
             sweep ~s.yaml --set shuffleTies=false,true --plot ~f.svg:x=shuffleTies,log=x | log=x needs numbers
-            saturate ~s.yaml --plot ~f.svg:x=seconds | run
+            saturate ~s.yaml --plot ~f.svg:x=seconds | chooses its own runs; use:
             real ~s.yaml --seeds 1..2 --plot ~f.svg:cdf=latency | requires a single run
             real ~s.yaml --measure cpu | per_replica_operation_cpu_us
             real ~s.yaml --measure heap | per_replica_heap_mib
