@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class RecordedPlots {
     private final ReportFiles reports;
     private final List<Source> sources = new ArrayList<>();
+    private final List<String> problems = new ArrayList<>();
 
     /** Passes a recorder to a run, and returns what adds its rows when it has ended. */
     private interface Attachment {
@@ -101,12 +102,18 @@ final class RecordedPlots {
         };
     }
 
+    /** Adds a warning to every figure. */
+    void addProblem(String text) {
+        problems.add(text);
+    }
+
     /** Draws the runs that have been added. */
     void write() {
         for (Source source : sources) {
             reports.draw(
                     source.plot,
-                    () -> source.plot.save(reports.withVerdicts(source.table.get()), source.label, source.shown));
+                    () -> source.plot.save(
+                            reports.withVerdicts(source.table.get(), problems), source.label, source.shown));
         }
     }
 }

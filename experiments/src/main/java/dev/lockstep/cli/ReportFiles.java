@@ -265,11 +265,11 @@ public final class ReportFiles {
         }
     }
 
-    /** Returns a recorded table that also has the verdicts of the outcome, which its runs do not know. */
-    Frame withVerdicts(Frame table) {
-        List<String> problems = Stream.concat(
-                        verdicts.stream(), table.problems().stream().limit(MAX_PROBLEMS_OF_RUNS))
-                .toList();
+    /** Returns a recorded table that also has the verdicts of the outcome, which its runs do not know, and further problems. */
+    Frame withVerdicts(Frame table, List<String> further) {
+        List<String> problems = new ArrayList<>(verdicts);
+        problems.addAll(further);
+        table.problems().stream().limit(MAX_PROBLEMS_OF_RUNS).forEach(problems::add);
         return new Frame(
                 table.title(), table.labels(), table.metrics(), table.rows(), problems, table.notes(), table.faults());
     }

@@ -95,6 +95,7 @@ class PlotOptionTest {
             run ~s.yaml --every 500ms --seeds 1..2 --plot ~f.svg:y=p50,p99 | time (s)
             run ~s.yaml --seeds 1..3 --plot ~f.svg:cdf=p99 | fraction of runs
             run ~s.yaml --set nodes=3,5 --plot ~f.svg:cdf=latency | nodes=5
+            sweep ~s.yaml --seeds 1..2 --shard 1/2 --out ~d --plot ~f.svg:x=seconds | has only this shard
             sweep ~s.yaml --seeds 1 --set workload.rate=10,20 --plot ~f.svg:x=workload.openLoop.rate | workload.rate
             sweep ~s.yaml --seeds 1 --set workload.openLoop.rate=10,20 --plot ~f.svg:x=workload.rate | .rate
             sweep ~s.yaml --seeds 1 --set workload.rate=10,20 --plot ~f.svg:x=throughput,y=p99,log=y | p99 latency (ms)

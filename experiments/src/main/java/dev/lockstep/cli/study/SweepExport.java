@@ -96,7 +96,7 @@ final class SweepExport implements SweepSink {
                     CommandEntryPoint.run(task.preparing(export::prepare).notifying(export), session);
             export.addAllBut(0);
             if (!plan.shard().equals(Shard.WHOLE)) {
-                exports.note("the export has only this shard's " + NumberFormats.counted(plan.runs(), "run"));
+                exports.hasOnly("this shard's " + NumberFormats.counted(plan.runs(), "run"));
             }
             if (export.repeated > 0) {
                 exports.note("the export repeated " + NumberFormats.counted(export.repeated, "run"));
