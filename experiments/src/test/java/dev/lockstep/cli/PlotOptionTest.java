@@ -155,6 +155,22 @@ class PlotOptionTest {
     }
 
     @Test
+    void storedSweepsGiveTablesAndFiguresOfAnyMetric() {
+        execute("sweep ~s.yaml --set nodes=3,5 --seeds 1..2 --shard 1/2 --out ~a");
+        execute("sweep ~s.yaml --set nodes=3,5 --seeds 1..2 --shard 2/2 --out ~b");
+
+        Output merged = execute("merge ~a ~b --out ~c --report ~m.csv --plot ~m.svg:x=nodes,y=latency.max");
+        Output compared = execute("compare --stored ~c ~c --report ~c.tex --plot ~c.svg:x=nodes,y=latency.max");
+
+        assertThat(merged.exitCode).as(merged.err).isZero();
+        assertThat(compared.exitCode).as(compared.err).isZero();
+        assertThat(directory.resolve("m.csv")).content().startsWith("nodes,");
+        assertThat(directory.resolve("c.tex")).content().contains("nodes");
+        assertThat(directory.resolve("m.svg")).content().contains("max latency (ms)");
+        assertThat(directory.resolve("c.svg")).content().contains("max latency (ms)");
+    }
+
+    @Test
     void aRepeatedCommandReplacesNoFigure() {
         assertThat(RepeatedArguments.of(List.of("run", "raft", "--plot", "f.svg", "--every", "1s", "--plot=g.svg")))
                 .containsExactly("run", "raft");
@@ -163,9 +179,10 @@ class PlotOptionTest {
     private Output execute(String command) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
-        String[] words = Splitter.on(' ').splitToList(command + " --history none").stream()
-                .map(word -> word.replace("~", directory + "/"))
-                .toArray(String[]::new);
+        String[] words =
+                Splitter.on(' ').splitToList(command + (command.startsWith("merge") ? "" : " --history none")).stream()
+                        .map(word -> word.replace("~", directory + "/"))
+                        .toArray(String[]::new);
         int exitCode = Lockstep.execute(words, new PrintStream(out, true, UTF_8), new PrintStream(err, true, UTF_8));
         return new Output(exitCode, out.toString(UTF_8), err.toString(UTF_8));
     }
