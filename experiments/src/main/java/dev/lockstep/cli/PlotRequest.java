@@ -110,7 +110,7 @@ record PlotRequest(
     /** Draws the figure of the tables of a result. */
     void save(Function<List<String>, Frame> tables) {
         Frame table = tables.apply(metrics);
-        String label = x == null ? null : label(x, table, tables).orElse(null);
+        String label = (x == null ? identifying(table) : label(x, table, tables)).orElse(null);
         if (x == null || label != null) {
             save(table, label, metrics.isEmpty() ? firstWithValues(table) : table.metrics());
         } else {
@@ -130,6 +130,19 @@ record PlotRequest(
     private void save(DataCharts.Plot plot) {
         Figure figure = logarithmic.contains("x") ? new Figure(plot).logX() : new Figure(plot);
         (logarithmic.contains("y") ? figure.logY() : figure).save(file);
+    }
+
+    /** Returns the first of several labels if the others only describe its values, as the effect does a change of a diagnosis. */
+    private static Optional<String> identifying(Frame table) {
+        Frame means = table.means();
+        long values = means.rows().stream()
+                .filter(row -> row.labels().size() > 1)
+                .map(row -> row.labels().get(0))
+                .distinct()
+                .count();
+        return values > 1 && values == means.rows().size()
+                ? Optional.of(means.labels().get(0))
+                : Optional.empty();
     }
 
     private static List<Metric> firstWithValues(Frame table) {

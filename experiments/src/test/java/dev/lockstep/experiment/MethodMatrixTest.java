@@ -91,8 +91,8 @@ class MethodMatrixTest {
             assertThat(directory.resolve("table.csv")).content().containsPattern("\\n.*\\d\\.\\d");
         }));
         samples.put(Setting.PLOT, new Sample(e -> e, result -> {
-            DataTable table = result.table(Metrics.THROUGHPUT, Metrics.LATENCY_MAX);
-            table.plot(Metrics.THROUGHPUT).save(directory.resolve("figure.svg"));
+            DataTable table = result.table(Metrics.LATENCY_MAX);
+            table.plot(result instanceof CapacityResult ? "offered" : "seed").save(directory.resolve("figure.svg"));
             assertThat(directory.resolve("figure.svg")).content().containsPattern(SHOWN_METRIC);
         }));
         samples.put(
