@@ -1,13 +1,15 @@
 package dev.lockstep.runner;
 
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.report.Frame;
+import dev.lockstep.report.FrameFiles;
 import dev.lockstep.report.Outcome;
 import dev.lockstep.runlog.RunLog;
-import dev.lockstep.store.AtomicFiles;
 import dev.lockstep.sweep.SweepFolder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A capacity search, tuning or diagnosis that saves its capsules and its table in a directory. */
@@ -49,12 +51,17 @@ public final class SavedSearch implements StudyTask {
     }
 
     @Override
+    public Optional<Frame> tableColumns(List<String> metrics) {
+        return search.tableColumns(metrics);
+    }
+
+    @Override
     public Outcome run(RunLog log, EntryPoint entry) {
         return entry.locking(directory, lock -> {
             requireFree(entry.hint("--out ", "saveTo="), directory);
             Outcome outcome = search.run(log.savingTo(SweepFolder.capsules(directory)), entry);
             Path table = directory.resolve(TABLE);
-            AtomicFiles.write(table, String.join("\n", outcome.searchTable()) + "\n");
+            FrameFiles.write(outcome.savedTable(), table, false);
             outcome.summary().footer("table", table.toString());
             return outcome;
         });
