@@ -111,7 +111,8 @@ final class NotebookShell implements AutoCloseable {
         if (isChart) {
             add(draw((Chart<?, ?>) value));
         } else if (value instanceof Image) {
-            throw new AssertionError("an image must come from figure.image() or BitmapEncoder.getBufferedImage(chart):\n" + snippet);
+            throw new AssertionError(
+                    "an image must come from figure.image() or BitmapEncoder.getBufferedImage(chart):\n" + snippet);
         } else if (value != null) {
             add(Output.displayed("text/plain", value.toString()));
         }
