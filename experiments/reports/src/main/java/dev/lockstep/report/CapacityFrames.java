@@ -1,6 +1,7 @@
 package dev.lockstep.report;
 
 import com.google.common.collect.Lists;
+import dev.lockstep.data.NumberFormats;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Metric;
@@ -93,7 +94,10 @@ public final class CapacityFrames {
                         .withCaveat(runs.marks(cell)));
             }
         }
-        return Frame.of(Frame.plus(labels, Frame.SEED), List.of(CAPACITY), rows);
+        // seeds that end at the same step of the search would otherwise suggest an exact value
+        String resolution = "a seed's capacity can be " + NumberFormats.significant(100 * search.precision(), 2)
+                + " % too low, the precision of the search; intervals do not include that";
+        return Frames.withNotes(Frame.plus(labels, Frame.SEED), List.of(CAPACITY), rows, List.of(resolution));
     }
 
     private Frame byLoad(List<Metric> metrics) {
