@@ -43,6 +43,23 @@ class ItemDeliveryTimesTest {
     }
 
     @Test
+    void aLowerBoundHoldsIfTheYoungItemsFinishSoon() {
+        times.observe(0, 0, new Delivered(0));
+        for (int item = 1; item <= 3; item++) {
+            times.observe(7 * SECOND, 0, new Delivered(item));
+        }
+        assertThat(report(8)).containsEntry("deliveryP50Seconds", LowerBound.when(true, 1));
+
+        for (int item = 1; item <= 3; item++) {
+            for (int node = 1; node < 5; node++) {
+                times.observe(9 * SECOND, node, new Delivered(item));
+            }
+        }
+
+        assertThat(report(10)).containsEntry("deliveryP50Seconds", 2.0);
+    }
+
+    @Test
     void sampledItemsWeighAsMuchAsEarlierOnes() {
         for (int item = 0; item < 100_000; item++) {
             for (int node = 0; node < (item < 25_000 ? 5 : 1); node++) {
