@@ -109,7 +109,11 @@ record PlotRequest(
 
     /** Draws the figure of the tables of a result. */
     void save(Function<List<String>, Frame> tables) {
-        Frame table = tables.apply(metrics);
+        Frame all = tables.apply(metrics);
+        // the table of the default metric has no notes on the others
+        Frame table = x == null && metrics.isEmpty() && all.metrics().size() > 1
+                ? tables.apply(firstWithValues(all).stream().map(Metric::name).toList())
+                : all;
         String label = (x == null ? identifying(table) : label(x, table, tables)).orElse(null);
         if (x == null || label != null) {
             save(table, label, metrics.isEmpty() ? firstWithValues(table) : table.metrics());
@@ -155,14 +159,19 @@ record PlotRequest(
 
     /** Returns the label that a name stands for, or empty if it is a metric. Only the label's exact name comes before a metric. */
     private Optional<String> label(String name, Frame table, Function<List<String>, Frame> tables) {
-        if (table.labels().contains(name)) {
+        if (table.labels().contains(name) || table.shared().containsKey(name)) {
             return Optional.of(name);
         }
         try {
             var unused = tables.apply(List.of(name));
         } catch (InvalidInputException noMetric) {
-            List<String> meant =
+            List<String> varied =
                     table.labels().stream().filter(label -> spells(name, label)).toList();
+            List<String> meant = !varied.isEmpty()
+                    ? varied
+                    : table.shared().keySet().stream()
+                            .filter(label -> spells(name, label))
+                            .toList();
             if (meant.size() == 1) {
                 return Optional.of(meant.get(0));
             }

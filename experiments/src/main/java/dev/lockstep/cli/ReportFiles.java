@@ -10,6 +10,7 @@ import dev.lockstep.report.Frame;
 import dev.lockstep.report.FrameFiles;
 import dev.lockstep.report.Origin;
 import dev.lockstep.report.Outcome;
+import dev.lockstep.runlog.RunValues;
 import dev.lockstep.scenario.MetricSelection;
 import dev.lockstep.store.RepeatedArguments;
 import dev.lockstep.sweep.Cell;
@@ -269,7 +270,11 @@ public final class ReportFiles {
     Frame withVerdicts(Frame table, List<String> further) {
         List<String> problems = new ArrayList<>(verdicts);
         problems.addAll(further);
-        table.problems().stream().limit(MAX_PROBLEMS_OF_RUNS).forEach(problems::add);
+        // the verdicts of the rows name each undecided run, but not where a violation ends the data
+        if (verdicts.isEmpty()
+                || table.rows().stream().anyMatch(row -> row.verdict().equals(RunValues.FAILED))) {
+            table.problems().stream().limit(MAX_PROBLEMS_OF_RUNS).forEach(problems::add);
+        }
         return new Frame(
                 table.title(), table.labels(), table.metrics(), table.rows(), problems, table.notes(), table.faults());
     }

@@ -95,6 +95,10 @@ class PlotOptionTest {
             run ~s.yaml --every 500ms --seeds 1..2 --plot ~f.svg:y=p50,p99 | time (s)
             run ~s.yaml --seeds 1..3 --plot ~f.svg:cdf=p99 | fraction of runs
             run ~s.yaml --set nodes=3,5 --plot ~f.svg:cdf=latency | nodes=5
+            sweep ~s.yaml --seeds 1 --set nodes=3 --plot ~f.svg:x=nodes,y=p99 | >nodes<
+            sweep ~s.yaml --seeds 1 --set nodes=3,5 --set workload.rate=10 --plot ~f.svg:x=rate | nodes=5
+            run ~s.yaml --set workload.rate=400 --set costs.receiveMessage=5ms --plot ~f.svg:x=seconds | overload
+            run ~s.yaml --set workload.rate=400 --set costs.receiveMessage=5ms --plot ~f.svg:cdf=latency | overload
             sweep ~s.yaml --seeds 1..2 --shard 1/2 --out ~d --plot ~f.svg:x=seconds | has only this shard
             sweep ~s.yaml --seeds 1 --set workload.rate=10,20 --plot ~f.svg:x=workload.openLoop.rate | workload.rate
             sweep ~s.yaml --seeds 1 --set workload.openLoop.rate=10,20 --plot ~f.svg:x=workload.rate | .rate
@@ -105,6 +109,17 @@ class PlotOptionTest {
 
         assertThat(output.exitCode).as(output.err).isZero();
         assertThat(directory.resolve("f.svg")).content().contains(label);
+    }
+
+    @Test
+    void aFigureOverTimeNamesItsUndecidedRunsOnce() {
+        execute("sweep ~s.yaml --seeds 1 --set workload.rate=10,800 --set costs.receiveMessage=5ms --duration 4s"
+                + " --plot ~f.svg:x=seconds");
+
+        assertThat(directory.resolve("f.svg"))
+                .content()
+                .contains("undecided: workload.rate=800")
+                .doesNotContain("left the check");
     }
 
     @Test

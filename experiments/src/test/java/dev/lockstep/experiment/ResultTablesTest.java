@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.base.Splitter;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import dev.lockstep.comparison.Difference;
@@ -100,6 +101,15 @@ class ResultTablesTest {
     }
 
     @Test
+    void aParameterWithOneValueIsOnePoint() {
+        Path file = folder.resolve("point.svg");
+        DataTable table = SERVER.vary(RATE, 10).run().table(THROUGHPUT);
+        table.quantile(0.5).plot(RATE).save(file);
+
+        assertThat(file).content().contains(RATE).doesNotContain("no value");
+    }
+
+    @Test
     void aRowHasTheCaveatOfItsCellAndTheVerdictOfItsRun() {
         ExperimentResult result =
                 SERVER.vary(RATE, 10, 400).threshold("latency.p50<100ms").run();
@@ -108,10 +118,12 @@ class ResultTablesTest {
         assertThat(table.where(RATE, "10").rows()).allMatch(row -> (row.verdict() + row.caveat()).isEmpty());
         Frame.Row overloaded = table.where(RATE, "400").rows().get(0);
         assertThat(overloaded.verdict()).isEqualTo("crossed threshold");
-        assertThat(overloaded.caveat()).isNotEmpty();
+        List<String> marks = Splitter.on(", ").splitToList(overloaded.caveat());
+        assertThat(marks).contains("unserved", "overload");
+        String inSummary = marks.get(0) + " +" + (marks.size() - 1);
         assertThat(result.toString().lines())
                 .anyMatch(
-                        line -> line.strip().startsWith("400 ") && line.strip().endsWith(overloaded.caveat()));
+                        line -> line.strip().startsWith("400 ") && line.strip().endsWith(inSummary));
         assertThat(table.problems()).contains("A THRESHOLD WAS CROSSED");
     }
 

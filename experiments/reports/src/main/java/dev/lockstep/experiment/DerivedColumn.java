@@ -37,7 +37,14 @@ final class DerivedColumn {
                 .filter(metric -> !derived.foundInRuns.contains(metric))
                 .forEach(metric -> notes.add(column.name() + " reads " + metric + ", which no run has."));
         return new Frame(
-                wider.title(), wider.labels(), wider.metrics(), wider.rows(), wider.problems(), notes, wider.faults());
+                wider.title(),
+                wider.labels(),
+                wider.metrics(),
+                wider.rows(),
+                wider.problems(),
+                notes,
+                wider.faults(),
+                wider.shared());
     }
 
     private @Nullable Measured valueOf(Frame.Row row) {

@@ -3,6 +3,7 @@ package dev.lockstep.page;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,7 +30,7 @@ final class Downsampling {
 
     private Downsampling() {}
 
-    /** Returns a chart whose long lines are reduced to about the resolution of a screen, each by itself. */
+    /** Returns a chart whose long lines are reduced to about the resolution of a screen, each by itself. A stretch with marks keeps one of each form. */
     static Chart forPlot(Chart chart) {
         if (chart.x().hasCategories() || chart.y().hasCategories() || chart.points() <= MAX_PLOTTED_POINTS) {
             return chart;
@@ -38,11 +39,19 @@ final class Downsampling {
                 MIN_PLOTTED_POINTS, MAX_PLOTTED_POINTS / chart.plotted().size());
         List<Series> series = new ArrayList<>();
         Set<Point> retained = new HashSet<>();
+        Map<Form, Set<Point>> marked = new EnumMap<>(Form.class);
+        for (Series marks : chart.series()) {
+            if (marks.form().isMark()) {
+                Set<Point> ofForm = marked.computeIfAbsent(marks.form(), first -> new HashSet<>());
+                marks.points().forEach(point -> ofForm.add(point.withoutInterval()));
+            }
+        }
         for (Series one : chart.plotted()) {
             List<Point> points = one.points();
             if (one.form() != Form.POINTS && points.size() > limit) {
                 BitSet indexes = new BitSet();
                 addExtremes(points, limit / 2, indexes);
+                marked.values().forEach(ofForm -> addMarked(one.points(), ofForm, limit / 2, indexes));
                 points = indexes.stream().mapToObj(points::get).toList();
             }
             points.forEach(point -> retained.add(point.withoutInterval()));
@@ -108,6 +117,20 @@ final class Downsampling {
             buckets--;
         } while (buckets > 0 && indexes.cardinality() > rows);
         return indexes;
+    }
+
+    /** Adds a marked point of each bucket that has one, unless one is already retained. */
+    private static void addMarked(List<Point> points, Set<Point> marked, int buckets, BitSet indexes) {
+        for (int bucket = 0; bucket < buckets; bucket++) {
+            int from = (int) ((long) bucket * points.size() / buckets);
+            int until = (int) ((bucket + 1L) * points.size() / buckets);
+            int[] candidates = IntStream.range(from, until)
+                    .filter(index -> marked.contains(points.get(index).withoutInterval()))
+                    .toArray();
+            if (candidates.length > 0 && IntStream.of(candidates).noneMatch(indexes::get)) {
+                indexes.set(candidates[0]);
+            }
+        }
     }
 
     private static void addExtremes(List<Point> points, int buckets, BitSet indexes) {

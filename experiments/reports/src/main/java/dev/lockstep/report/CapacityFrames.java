@@ -59,7 +59,7 @@ public final class CapacityFrames {
     /** Returns the table before the first run. */
     public static Frame columns(SweepPlan plan, SaturationPlan search, List<String> names) {
         Frame table = new CapacityFrames(plan, search, List.of(), new RunLog(List.of())).of(names);
-        return Frame.of(table.labels(), table.metrics(), List.of());
+        return Frame.of(table.labels(), table.metrics(), List.of()).sharing(plan.cells());
     }
 
     /** Sets the table of an outcome. A saved search has the capacity and the summary's table of loads. */
@@ -77,7 +77,7 @@ public final class CapacityFrames {
         MetricRegistry known = plan.metrics().with(List.of(CAPACITY));
         List<String> selected = MetricRegistry.selectedIn(search.scenario());
         List<Metric> metrics = Frames.metrics(known, names.isEmpty() ? withCapacity(selected) : names);
-        return metrics.equals(List.of(CAPACITY)) ? bySeed() : byLoad(metrics);
+        return (metrics.equals(List.of(CAPACITY)) ? bySeed() : byLoad(metrics)).sharing(plan.cells());
     }
 
     private Frame bySeed() {
@@ -90,7 +90,7 @@ public final class CapacityFrames {
                 Function<String, @Nullable Measured> ofSeed =
                         name -> name.equals(CAPACITY.name()) ? capacities.get(seed) : null;
                 rows.add(Frames.row(Frames.labelsOf(cell, labels), seed, List.of(CAPACITY), ofSeed, verdict(cell))
-                        .withCaveat(runs.marks(cell)));
+                        .withCaveat(runs.caveat(cell)));
             }
         }
         return Frame.of(Frame.plus(labels, Frame.SEED), List.of(CAPACITY), rows);
@@ -108,7 +108,7 @@ public final class CapacityFrames {
             for (LoadPoint load : curve) {
                 rows.add(row(cell, load, metrics)
                         .withCaveat(Frames.caveats(
-                                runs.marks(cell),
+                                runs.caveat(cell),
                                 load.kept() < load.runs() ? "bounds not met" : "",
                                 SaturationReport.shortLength(load).isEmpty() ? "" : "short run")));
             }
@@ -117,7 +117,7 @@ public final class CapacityFrames {
                 notes.add(log.name(cell) + " has no loads: "
                         + (verdict(cell).isEmpty() ? SaturationReport.AT_LIMIT : verdict(cell)));
             } else if (curve.isEmpty()) {
-                rows.add(row(cell, null, metrics).withCaveat(runs.marks(cell)));
+                rows.add(row(cell, null, metrics).withCaveat(runs.caveat(cell)));
             }
         }
         return Frames.withNotes(Frame.plus(labels, OFFERED), metrics, rows, notes);

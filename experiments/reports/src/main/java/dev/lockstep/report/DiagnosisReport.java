@@ -156,7 +156,7 @@ public final class DiagnosisReport {
     @Internal
     public static Frame columns(Scenario scenario, List<String> names) {
         MetricRegistry known = MetricRegistry.of(scenario).with(List.of(GAIN));
-        return Frame.of(List.of("change", "effect", Frame.SEED), Frames.metrics(known, names), List.of());
+        return Frame.of(List.of(Frame.CHANGE, Frame.EFFECT, Frame.SEED), Frames.metrics(known, names), List.of());
     }
 
     /** Returns a row for each change and seed, from the runs of the arms. Without names, it has the columns of the summary. */
@@ -195,7 +195,7 @@ public final class DiagnosisReport {
                                 columns.metrics(),
                                 isFailed ? name -> null : ofRun,
                                 isFailed ? RunValues.FAILED : verdict)
-                        .withCaveat(arm.map(one -> runs.marks(one.cell())).orElse("")));
+                        .withCaveat(arm.map(one -> runs.caveat(one.cell())).orElse("")));
             }
         }
         return Frame.of(columns.labels(), columns.metrics(), rows);

@@ -86,7 +86,14 @@ public final class DifferenceFrames {
         });
         notes.addAll(means.notes());
         return new Frame(
-                means.title(), means.labels(), means.metrics(), rows, means.problems(), List.copyOf(notes), List.of());
+                means.title(),
+                means.labels(),
+                means.metrics(),
+                rows,
+                means.problems(),
+                List.copyOf(notes),
+                List.of(),
+                means.shared());
     }
 
     /** Identifies a cell as a {@link Difference} does. */

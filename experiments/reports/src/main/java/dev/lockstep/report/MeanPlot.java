@@ -29,7 +29,7 @@ final class MeanPlot {
     private final Frame table;
     private final MetricAxis y;
 
-    /** The labels in which the points of a line differ. */
+    /** The labels in which the points of a line differ. Except for periods, the last one places them. */
     private final List<String> along;
 
     private final MeanSeries series;
@@ -59,7 +59,12 @@ final class MeanPlot {
         Frame rows = x.equals(Frame.SEED) ? byRun(table) : means;
         LabelAxis axis = LabelAxis.of(rows, x);
         Form form = !axis.isNumeric() ? Form.BARS : x.equals(Frame.SEED) ? Form.POINTS : Form.BAND;
-        MeanPlot plot = new MeanPlot(rows, y, List.of(x), form);
+        // an effect only describes its change, and a series for each would leave thin bars
+        boolean isDescribed = x.equals(Frame.CHANGE) && rows.labels().equals(List.of(Frame.CHANGE, Frame.EFFECT));
+        MeanPlot plot = new MeanPlot(rows, y, isDescribed ? List.of(Frame.EFFECT, x) : List.of(x), form);
+        if (isDescribed) {
+            plot.addDescriptions(x);
+        }
         plot.addLines(placeOn(axis, rows.labelOf(x)), null);
         return plot.of(table, axis.axis(), List.of());
     }
@@ -158,6 +163,18 @@ final class MeanPlot {
         double of(Frame.Row row, Metric metric);
     }
 
+    /** Adds a note for each combination of the labels that are not on x, with the categories that have it. */
+    private void addDescriptions(String x) {
+        table.groupsWithout(List.of(x)).forEach((key, rows) -> {
+            String description = PlotNotes.name(table.without(List.of(x), table.labels()), key);
+            if (!description.isEmpty()) {
+                notes.add(description + ": "
+                        + String.join(
+                                "; ", Lists.transform(rows, row -> row.labels().get(table.labelOf(x)))));
+            }
+        });
+    }
+
     /** Adds the lines. Their points are in the order of their places, which are also on x unless a metric is. */
     private void addLines(Place place, @Nullable Metric x) {
         table.groupsWithout(along)
@@ -213,9 +230,10 @@ final class MeanPlot {
         if (rows.isEmpty()) {
             return;
         }
-        List<String> values = along.size() == 1
-                ? Lists.transform(rows, row -> row.labels().get(table.labelOf(along.get(0))))
-                : List.of("");
+        String x = along.isEmpty() ? "" : along.get(along.size() - 1);
+        List<String> values = along.isEmpty() || along.equals(PERIOD)
+                ? List.of("")
+                : Lists.transform(rows, row -> row.labels().get(table.labelOf(x)));
         if (along.isEmpty() || (rows.size() == all && values.contains(""))) {
             notes.add(text + ".");
         } else if (along.equals(PERIOD)) {
@@ -223,7 +241,7 @@ final class MeanPlot {
         } else if (rows.size() > MAX_NAMED_POINTS || values.contains("")) {
             notes.add(text + " at " + NumberFormats.countedOf(rows.size(), all, "point") + ".");
         } else {
-            notes.add(text + " at " + along.get(0) + "=" + String.join(", ", values) + ".");
+            notes.add(text + " at " + x + "=" + String.join(", ", values) + ".");
         }
     }
 

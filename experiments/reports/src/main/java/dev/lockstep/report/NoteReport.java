@@ -8,6 +8,8 @@ import dev.lockstep.scenario.NoteCounts;
 import dev.lockstep.scenario.NoteCounts.Count;
 import dev.lockstep.scenario.RunNote;
 import dev.lockstep.scenario.RunNote.Kind;
+import dev.lockstep.scenario.RunNotes;
+import dev.lockstep.scenario.RunResult;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -25,6 +28,8 @@ import java.util.stream.Stream;
 public final class NoteReport {
     private static final int MAX_NOTES_OF_A_KIND = 10;
     private static final int MAX_LEADER_LINES = 4;
+    private static final Set<Kind> OF_WINDOW =
+            Set.of(Kind.STARTUP_IN_WINDOW, Kind.STARTUP_BACKLOG, Kind.FAULT_OUTSIDE_WINDOW);
 
     private final NoteCounts counts;
 
@@ -73,7 +78,25 @@ public final class NoteReport {
 
     /** Names the most important note of a cell in a word or two, and counts its others. Empty if it has none. */
     String marks(String cell) {
-        List<String> marks = Stream.concat(
+        List<String> marks = allMarks(cell);
+        return marks.isEmpty() ? "" : marks.get(0) + (marks.size() == 1 ? "" : " +" + (marks.size() - 1));
+    }
+
+    /** Like {@link #marks}, but names them all, for a table or a figure that is read without the notes. */
+    String caveat(String cell) {
+        return String.join(", ", allMarks(cell));
+    }
+
+    /** Returns the {@link #caveat} of one run. If its rows are periods, they do not depend on the measurement window. */
+    static String caveat(RunResult result, boolean isTimed) {
+        NoteCounts counts = new NoteCounts();
+        counts.omit(isTimed ? OF_WINDOW : Set.of());
+        counts.add("", List.of(), result.held() ? RunNotes.of(result) : null);
+        return new NoteReport(counts).caveat("");
+    }
+
+    private List<String> allMarks(String cell) {
+        return Stream.concat(
                         counts.notes().stream()
                                 .filter(note -> note.cells().contains(cell))
                                 .map(note -> NoteText.mark(note.kind())),
@@ -84,7 +107,6 @@ public final class NoteReport {
                 .filter(mark -> !mark.isEmpty())
                 .distinct()
                 .toList();
-        return marks.isEmpty() ? "" : marks.get(0) + (marks.size() == 1 ? "" : " +" + (marks.size() - 1));
     }
 
     /** Returns the JSON fields that have content. */

@@ -28,13 +28,14 @@ final class PlotNotes {
 
     /** Returns a plot with the problems, verdicts, caveats and notes of its table, and with notes of its own. */
     static DataCharts.Plot plot(Frame table, Chart chart, List<String> ownNotes) {
-        List<String> problems = new ArrayList<>(ofRows(table, Frame.Row::verdict));
+        List<String> problems = new ArrayList<>(ofRows(table, Frame.Row::verdict, "everywhere"));
         table.problems().stream().limit(MAX_PROBLEMS).forEach(problems::add);
         if (table.problems().size() > MAX_PROBLEMS) {
             problems.add("The table has "
                     + NumberFormats.counted(table.problems().size() - MAX_PROBLEMS, "more problem") + ".");
         }
-        List<String> notes = new ArrayList<>(ofRows(table, Frame.Row::caveat));
+        // a row has the caveat of its cell, which may come from a single run
+        List<String> notes = new ArrayList<>(ofRows(table, Frame.Row::caveat, "in some or all runs"));
         notes.addAll(ownNotes);
         notes.addAll(table.rows().isEmpty() ? List.of("The table has no rows.") : List.of());
         notes.addAll(table.notes());
@@ -42,13 +43,13 @@ final class PlotNotes {
     }
 
     /** Returns a line for each verdict or caveat, with the cells that have it: {@code FAILED: raft, nodes=5 (seed 2); pbft, nodes=4}. */
-    static List<String> ofRows(Frame table, Function<Frame.Row, String> mark) {
+    private static List<String> ofRows(Frame table, Function<Frame.Row, String> mark, String ofAll) {
         if (table.rows().stream().map(mark).allMatch(String::isEmpty)) {
             return List.of();
         }
         String ofFirst = mark.apply(table.rows().get(0));
         if (table.rows().stream().map(mark).allMatch(ofFirst::equals)) {
-            return List.of(ofFirst + ": everywhere");
+            return List.of(ofFirst + ": " + ofAll);
         }
         List<String> dropped = Frame.plus(WITHIN_RUN, Frame.SEED);
         Map<String, List<String>> cellsByMark = new LinkedHashMap<>();
@@ -88,7 +89,7 @@ final class PlotNotes {
         return IntStream.range(0, labels.size())
                 .filter(i -> !values.get(i).isEmpty())
                 .mapToObj(i -> switch (labels.get(i)) {
-                    case ArmGrid.ARM, ArmGrid.VARIANT, "protocol", "kind" -> values.get(i);
+                    case ArmGrid.ARM, ArmGrid.VARIANT, "protocol", "kind", Frame.CHANGE, Frame.EFFECT -> values.get(i);
                     case "node" -> "node " + values.get(i);
                     default -> labels.get(i) + "=" + values.get(i);
                 })

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The formats of a query's unchanged table, which programs already read. They have no column of verdicts, and the page has only charts:
+ * The formats of a query's unchanged table, which programs already read. They have no column of verdicts or caveats, and the page has only charts:
  * lines over time, or bars if there is one period.
  */
 @Internal

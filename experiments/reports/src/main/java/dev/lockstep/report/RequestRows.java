@@ -33,7 +33,7 @@ public final class RequestRows {
     /** This many take 120 MB. */
     private static final int MAX_ROWS = 5_000_000;
 
-    private record Entry(Map<String, String> cell, RunValues.Run whole, Requests requests) {}
+    private record Entry(Map<String, String> cell, RunValues.Run whole, String caveat, Requests requests) {}
 
     private final Split split;
     private final NavigableMap<Integer, Entry> runsByFirstRow = new TreeMap<>();
@@ -76,7 +76,9 @@ public final class RequestRows {
         int rows = Math.max(1, recorder.requests().size());
         requireRows((long) size + rows);
         addParameters(cell.keySet());
-        runsByFirstRow.put(size, new Entry(cell, wholeRuns.of(result), recorder.requests()));
+        runsByFirstRow.put(
+                size,
+                new Entry(cell, wholeRuns.of(result), NoteReport.caveat(result, split.isTimed()), recorder.requests()));
         size += rows;
         withoutWindow += recorder.lacksWindow() ? 1 : 0;
         scenarios.add(result.scenario());
@@ -121,6 +123,7 @@ public final class RequestRows {
                                 requests.kind(i)),
                 Collections.<@Nullable Record>singletonList(isEmpty ? null : requests.latencyMillis(i)),
                 run.whole.verdict,
+                run.caveat,
                 run.whole::get);
     }
 

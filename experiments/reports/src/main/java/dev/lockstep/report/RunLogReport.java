@@ -105,6 +105,11 @@ final class RunLogReport {
         return notes.marks(RunLog.key(row));
     }
 
+    /** Like {@link #marks}, but names them all, for a {@link Frame}. */
+    String caveat(Cell row) {
+        return notes.caveat(RunLog.key(row));
+    }
+
     /** Like {@link #marks}, for a table that has no column of undecided runs. */
     String marksWithChecks(Cell row) {
         String marks = marks(row);

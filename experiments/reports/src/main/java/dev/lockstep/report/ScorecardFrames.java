@@ -10,6 +10,7 @@ import dev.lockstep.runlog.RunLog;
 import dev.lockstep.runlog.RunValues;
 import dev.lockstep.scorecard.Criterion;
 import dev.lockstep.scorecard.ProtocolScores;
+import dev.lockstep.scorecard.Score;
 import dev.lockstep.scorecard.ScorecardPlan;
 import dev.lockstep.scorecard.ScorecardResult;
 import dev.lockstep.sweep.Measured;
@@ -63,7 +64,14 @@ public final class ScorecardFrames {
                         .toList();
                 int seeds = ofHost.isEmpty()
                         ? 0
-                        : isReal ? 1 : result.plan().seeds().count();
+                        : isReal || ofHost.stream().allMatch(one -> isOfFirstSeed(result, column, one))
+                                ? 1
+                                : result.plan().seeds().count();
+                ofHost.stream()
+                        .filter(one -> !isReal && isOfFirstSeed(result, column, one))
+                        .forEach(one -> notes.add(
+                                column.name() + ", " + one.title() + ": " + ScoreText.meanOnly(column.score(one))
+                                        + " with the first seed, which alone measures it"));
                 List<String> labels = columns.labels().contains(HOST)
                         ? List.of(column.name(), isReal ? "real threads" : "simulation")
                         : List.of(column.name());
@@ -113,6 +121,14 @@ public final class ScorecardFrames {
         return hasFailed
                 ? RunValues.FAILED
                 : log.hasUndecided(result.plan().cells().get(index)) ? RunValues.UNDECIDED : "";
+    }
+
+    /** Beside the columns of all seeds, such a column has no mean, so a note has its value. */
+    private static boolean isOfFirstSeed(ScorecardResult result, ProtocolScores column, Criterion criterion) {
+        Score score = column.score(criterion);
+        return result.plan().seeds().count() > 1
+                && score.seeds() == 1
+                && score.observations().containsKey(result.plan().seeds().at(0));
     }
 
     private static boolean isReal(ScorecardResult result, Criterion criterion) {

@@ -69,7 +69,7 @@ public final class TuningFrames {
         distinct.forEach((labels, one) -> {
             Cell cell = logged.get(one.setting());
             String caveat =
-                    Frames.caveats(cell == null ? "" : runs.marks(cell), one.loss() == null ? "" : "worse service");
+                    Frames.caveats(cell == null ? "" : runs.caveat(cell), one.loss() == null ? "" : "worse service");
             for (int i = 0; i < one.seeds().count(); i++) {
                 int run = i;
                 rows.add(Frames.row(

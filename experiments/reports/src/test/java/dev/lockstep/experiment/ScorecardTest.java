@@ -53,6 +53,15 @@ class ScorecardTest {
     }
 
     @Test
+    void aCriterionOfTheFirstSeedKeepsItsValue() {
+        Metric atSize = Metric.number("nodes4.peakOperationsPerSecond", "");
+
+        assertThat(RESULT.table(atSize).means().column(atSize)[0]).isEqualTo(mean("raft", atSize.name()));
+        assertThat(RESULT.table().means().toString())
+                .containsPattern("raft, burst throughput, 4 nodes \\(op/s\\): \\d");
+    }
+
+    @Test
     void pbftSendsTheMessagesOfItsThreePhases() {
         int n = 4;
         int request = 1;

@@ -90,6 +90,26 @@ class DataChartsTest {
     }
 
     @Test
+    void theChangesOfADiagnosisAreOneSeriesWithTheirEffectsInNotes() {
+        Plot plot = over(
+                "change",
+                frame("change effect seed", row("cpu helped 1", 4), row("disk none 1", 6), row("net none 1", GAP)));
+
+        assertThat(points(plot, "p50 latency", Form.BARS))
+                .containsExactly(Point.of(0, 4), Point.of(1, 6), Point.of(2, GAP));
+        assertThat(plot.notes())
+                .containsExactly("helped: cpu", "none: disk; net", "p50 latency: no value at change=net.");
+    }
+
+    @Test
+    void aCaveatOfAllRowsDoesNotClaimAllRuns() {
+        Frame table =
+                frame("seed", row("1", 4).withCaveat("overload"), row("2", 4).withCaveat("overload"));
+
+        assertThat(over(null, table).notes()).containsExactly("overload: in some or all runs");
+    }
+
+    @Test
     void aSingleCellHasAFigure() {
         Frame seeds = frame("seed", row("1", 4), row("2", 4));
 

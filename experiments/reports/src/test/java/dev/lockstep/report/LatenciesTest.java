@@ -69,6 +69,36 @@ class LatenciesTest {
     }
 
     @Test
+    void theCaveatOfARunIsInAllButTheReleasedFormatsOfAQuery(@TempDir Path directory) throws IOException {
+        Query query =
+                Query.of(raft("duration: 4s\nworkload: {openLoop: {rate: 400}}\ncosts: {receiveMessage: 5ms}"), 1);
+        DataTable timeline = query.every(ofSeconds(1)).table(Metrics.THROUGHPUT);
+        Path figure = directory.resolve("figure.html");
+        Path csv = directory.resolve("timeline.csv");
+        Path page = directory.resolve("timeline.md");
+        timeline.save(csv).save(page).plot("seconds").save(figure);
+
+        assertThat(List.of(
+                        query.latencies().quantile(0.5).toString(),
+                        timeline.means().toString(),
+                        Files.readString(figure)))
+                .allMatch(text -> text.contains("overload"));
+        assertThat(List.of(timeline.toString(), Files.readString(csv), Files.readString(page)))
+                .noneMatch(text -> text.contains("overload") || text.contains("caveat"));
+        assertThat(Query.of(raft(OPEN), 1).latencies().means().toString()).doesNotContain("caveat");
+    }
+
+    @Test
+    void aFaultOutsideTheWindowIsNoCaveatOfATimeline() {
+        Query query = Query.of(
+                raft(OPEN + "window: {from: 4s}\nfaults: [{crash: {node: 0, at: 10ms, restartAfter: 10ms}}]"), 1);
+
+        assertThat(query.latencies().means().toString()).contains("unmeasured fault");
+        assertThat(query.every(ofSeconds(1)).table(Metrics.THROUGHPUT).means().toString())
+                .doesNotContain("unmeasured fault");
+    }
+
+    @Test
     void aStallAtTheEndIsNotHidden() {
         Scenario scenario = raft(OPEN + "faults: [{crash: {node: [0, 1], at: 5500ms}}]");
         double p99 = Metrics.value(Runner.run(scenario, 1), Metrics.LATENCY_P99).orElseThrow();

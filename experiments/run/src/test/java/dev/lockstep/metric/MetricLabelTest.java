@@ -23,6 +23,8 @@ class MetricLabelTest {
         "staleReadShare, stale read (fraction)",
         "heapLateMebibytes, heap late (MiB)",
         "lostWALRecords, lost WAL records",
+        "nodes4.latencyP50Millis, 'p50 latency, 4 nodes (ms)'",
+        "nodes7.peakOperationsPerSecond, 'burst throughput, 7 nodes (op/s)'",
         "read_repairs, read repairs",
         "größeMax, max größe",
         "_, _"
@@ -36,6 +38,9 @@ class MetricLabelTest {
         assertThat(MetricLabel.of(Metric.seconds("failover", "")).title()).isEqualTo("failover (s)");
         assertThat(MetricLabel.of(Metric.of("logSize", Metric.Unit.BYTES, "")).title())
                 .isEqualTo("log size (bytes)");
+        assertThat(MetricLabel.of(Metric.of("capacity", Metric.Unit.PER_SECOND, ""))
+                        .title())
+                .isEqualTo("capacity (op/s)");
     }
 
     @Test
