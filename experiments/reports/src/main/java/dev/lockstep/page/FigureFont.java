@@ -8,6 +8,8 @@ import java.awt.FontFormatException;
 import java.awt.GraphicsEnvironment;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.text.Bidi;
 import java.util.Locale;
 import java.util.Objects;
@@ -72,7 +74,11 @@ final class FigureFont {
         try (InputStream file = Objects.requireNonNull(PDDocument.class.getResourceAsStream(FILE))) {
             GraphicsEnvironment machine = GraphicsEnvironment.getLocalGraphicsEnvironment();
             machine.getAvailableFontFamilyNames();
-            Font font = Font.createFont(Font.TRUETYPE_FONT, file);
+            // Java's own copy of a stream is deleted when a shutdown begins, but figures are still drawn after Ctrl-C
+            Path copy = Files.createTempFile("lockstep-font", ".ttf");
+            copy.toFile().deleteOnExit();
+            Files.write(copy, file.readAllBytes());
+            Font font = Font.createFont(Font.TRUETYPE_FONT, copy.toFile());
             machine.registerFont(font);
             return font;
         } catch (AWTError e) {

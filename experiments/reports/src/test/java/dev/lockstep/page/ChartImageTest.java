@@ -36,6 +36,9 @@ class ChartImageTest {
                 try {
                     if (file.endsWith(".html")) {
                         PageFile.write(Pages.everything(), Path.of(file));
+                    } else if (file.startsWith("atShutdown")) {
+                        ChartImage.requireSupport("png");
+                        Runtime.getRuntime().addShutdownHook(new Thread(() -> write("raft", Path.of(file))));
                     } else {
                         write("raft", Path.of(file));
                     }
@@ -110,6 +113,15 @@ class ChartImageTest {
         }
         assertThat(directory.resolve("a.pdf"))
                 .hasSameBinaryContentAs(Program.write("raft", directory.resolve("b.pdf")));
+    }
+
+    @Tag("slow")
+    @Test
+    void aFigureKeepsItsFontDuringAShutdown() throws Exception {
+        assertThat(run("-Dfile.encoding=UTF-8", "atShutdown.png")).isEmpty();
+
+        assertThat(directory.resolve("atShutdown.png"))
+                .hasSameBinaryContentAs(Program.write("raft", directory.resolve("b.png")));
     }
 
     @Tag("slow")
