@@ -194,7 +194,7 @@ final class CorrectedCommand {
 
     private Optional<String> sharedOption(String value) {
         if (BOUND.matcher(value).matches()) {
-            return Optional.of("--threshold");
+            return Optional.of(isMetric(value.split("[<>]", 2)[0].strip()) ? "--threshold" : "--constraint");
         }
         if (REPORT.matcher(value).matches()) {
             return Optional.of("--report");

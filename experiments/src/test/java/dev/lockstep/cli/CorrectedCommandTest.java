@@ -50,6 +50,7 @@ class CorrectedCommandTest {
                 "run raft --fault pause@3s | --set \"faults=[{pause: {node: ",
                 "run raft --fault | --set \"faults=[{crash: {node: ",
                 "replay a.json --nodes 3 | --nodes is unknown; the options are",
+                "sweep raft --where nodes>3 | did you mean --constraint?",
                 "run raft,pbft | write raft --set protocol=raft,pbft",
                 "baseline check base.json | command=check is unknown",
                 "baseline save before --history none | name it before.json"
