@@ -68,6 +68,7 @@ class FileAccessTest {
             "data.UserClasses",
             "library.Library",
             "measure.linearizability.HistoryFile",
+            "page.FigureFont",
             "runner.RealTask",
             "runner.SavedSearch",
             "scenario.InvariantClasses",

@@ -28,6 +28,7 @@ class CorrectedCommandTest {
                 "sweep raft --metrics latency.p99,throughput | sweep raft --measure latency.p99,throughput",
                 "run raft --assert p99<50ms | run raft --threshold p99<50ms",
                 "tune raft --param nodes=3..7 --minimize p99 | tune raft --over nodes=3..7 --minimize p99",
+                "sweep raft --where nodes>3 | sweep raft --constraint nodes>3",
                 "run --jsno raft --dur 2s | run --json raft --duration 2s",
                 "baseline raft --rate 5 | baseline save baseline.json raft --set workload.rate=5",
                 "baseline raft --out base.json --seeds 2 | baseline save base.json raft --seeds 2"
@@ -50,7 +51,6 @@ class CorrectedCommandTest {
                 "run raft --fault pause@3s | --set \"faults=[{pause: {node: ",
                 "run raft --fault | --set \"faults=[{crash: {node: ",
                 "replay a.json --nodes 3 | --nodes is unknown; the options are",
-                "sweep raft --where nodes>3 | did you mean --constraint?",
                 "run raft,pbft | write raft --set protocol=raft,pbft",
                 "baseline check base.json | command=check is unknown",
                 "baseline save before --history none | name it before.json"

@@ -3,12 +3,12 @@ package dev.lockstep.report;
 import com.google.common.collect.Maps;
 import dev.lockstep.node.Internal;
 import dev.lockstep.page.Fact;
+import dev.lockstep.runlog.RunLog;
 import dev.lockstep.scenario.IneffectiveFaults;
 import dev.lockstep.scenario.NoteCounts;
 import dev.lockstep.scenario.NoteCounts.Count;
 import dev.lockstep.scenario.RunNote;
 import dev.lockstep.scenario.RunNote.Kind;
-import dev.lockstep.scenario.RunNotes;
 import dev.lockstep.scenario.RunResult;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
@@ -89,10 +89,7 @@ public final class NoteReport {
 
     /** Returns the {@link #caveat} of one run. If its rows are periods, they do not depend on the measurement window. */
     static String caveat(RunResult result, boolean isTimed) {
-        NoteCounts counts = new NoteCounts();
-        counts.omit(isTimed ? OF_WINDOW : Set.of());
-        counts.add("", List.of(), result.held() ? RunNotes.of(result) : null);
-        return new NoteReport(counts).caveat("");
+        return new NoteReport(RunLog.notesOf(result, isTimed ? OF_WINDOW : Set.of())).caveat("");
     }
 
     private List<String> allMarks(String cell) {
