@@ -61,14 +61,14 @@ final class Execution {
 
     /** Reports the batch that reads wait for. Proactive recovery may discard the records from which it follows. */
     void reportReadBarrier(NodeContext context) {
-        if (replica.reportsPromises && !replica.options.recovery().isOn()) {
+        if (!replica.options.recovery().isOn()) {
             context.emit(new PromiseEvent.ReadsBlocked(Math.max(repliedUpTo, replica.executed)));
         }
     }
 
     /** Called when the view changes. A cached tentative reply would otherwise count as a reply of the new view. */
     void checkRolledBack() {
-        check(!replica.reportsPromises || !isTentative(), "no tentative batch outlives its view");
+        check(!isTentative(), "no tentative batch outlives its view");
     }
 
     /** Returns a snapshot of the state. It is valid as a checkpoint only if no batch is tentative. */

@@ -7,7 +7,7 @@ import dev.lockstep.pbft.ViewMessage.Prepared;
 import dev.lockstep.pbft.ViewMessage.ViewChange;
 import java.util.List;
 
-/** What replicas have promised and still remember. Only runs with {@code RuntimeFeature.PROMISE_CHECKS} have these events. */
+/** What replicas have promised and still remember. */
 @Internal
 public sealed interface PromiseEvent extends DiagnosticEvent {
 
@@ -60,4 +60,7 @@ public sealed interface PromiseEvent extends DiagnosticEvent {
 
     /** A replica began to fetch a checkpoint. */
     record FetchStarted(long sequence, long digest) implements PromiseEvent {}
+
+    /** The replica starts in a revision without {@code RuntimeFeature.ORDERING_AFTER_NEW_VIEW}, so it does not make that promise. */
+    record IgnoresViewCheckpoint() implements PromiseEvent {}
 }

@@ -152,9 +152,7 @@ final class StateTransfer {
             current = new PartitionFetcher(replica, lacksRecords && replica.executed == 0 ? own.emptied() : own);
             fetcher = current;
         }
-        if (replica.reportsPromises) {
-            context.emit(new PromiseEvent.FetchStarted(next.checkpoint.sequence(), next.checkpoint.digest()));
-        }
+        context.emit(new PromiseEvent.FetchStarted(next.checkpoint.sequence(), next.checkpoint.digest()));
         current.setTarget(context, next.checkpoint);
     }
 

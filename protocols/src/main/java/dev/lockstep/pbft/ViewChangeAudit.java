@@ -25,7 +25,7 @@ final class ViewChangeAudit {
 
     /** Called after a view-change message, which arrived in {@code viewBefore}, has been accepted. */
     void checkJoined(long viewBefore) {
-        if (replica.reportsPromises && replica.view() != viewBefore) {
+        if (replica.view() != viewBefore) {
             checkAtMost(
                     replica.quorums.weak(),
                     requesters() - (hasRequested(replica.id, replica.view()) ? 1 : 0),
@@ -35,7 +35,7 @@ final class ViewChangeAudit {
 
     /** Called between callbacks. */
     void checkTimer(boolean isRunning) {
-        if (replica.reportsPromises && !replica.isActive()) {
+        if (!replica.isActive()) {
             check(
                     isRunning == (requesters() >= replica.quorums.quorum()),
                     "during a view change, the timer runs if and only if a quorum has reached the view");
@@ -44,7 +44,7 @@ final class ViewChangeAudit {
 
     /** Called after a message for a future view has been handled. Reports it if it came from its author and had no effect. */
     void reportIfRejected(NodeContext context, int from, ViewMessage message) {
-        if (!replica.reportsPromises || message.replica() != from || !replica.quorums.contains(from)) {
+        if (message.replica() != from || !replica.quorums.contains(from)) {
             return;
         }
         if (message instanceof ViewChange && !hasRequested(from, message.view())) {

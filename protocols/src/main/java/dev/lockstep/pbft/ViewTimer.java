@@ -109,7 +109,7 @@ final class ViewTimer {
 
     /** Asserts that a deadline moves only after an execution. Otherwise a primary could starve a request. */
     void checkNotPostponed() {
-        if (replica.reportsPromises && isRunning()) {
+        if (isRunning()) {
             Request watched = awaited;
             check(
                     replica.isActive() && (watched == null || !pool.isWaiting(watched)),

@@ -1,7 +1,6 @@
 package dev.lockstep.pbft;
 
 import dev.lockstep.node.NodeContext;
-import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.pbft.PbftOptions.Persistence;
 
 /**
@@ -61,8 +60,6 @@ final class WriteAheadAudit {
     }
 
     static void report(NodeContext context, ReplicaMessage message) {
-        if (RuntimeFeature.PROMISE_CHECKS.isIn(context)) {
-            context.emit(new PromiseEvent.SentEarly(message.getClass().getSimpleName()));
-        }
+        context.emit(new PromiseEvent.SentEarly(message.getClass().getSimpleName()));
     }
 }

@@ -3,10 +3,7 @@ package dev.lockstep.raft;
 import dev.lockstep.node.DiagnosticEvent;
 import dev.lockstep.node.Internal;
 
-/**
- * A belief on which a server acts, and which observers can compare with the logs. Only runs with
- * {@code RuntimeFeature.PROMISE_CHECKS} have these events.
- */
+/** A belief on which a server acts, and which observers can compare with the logs. */
 @Internal
 public sealed interface Claim extends DiagnosticEvent {
 

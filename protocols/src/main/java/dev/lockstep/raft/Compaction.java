@@ -165,9 +165,7 @@ final class Compaction {
         writtenBytes = policy.incremental() ? snapshot.state().sizeBytes() : 0;
         context.emit(new RaftEvent.SnapshotTaken(
                 index, snapshot.lastTerm(), snapshot.state().hash(), snapshot.sizeBytes()));
-        if (server.isAudited) {
-            context.emit(new Claim.SnapshotConfiguration(index, snapshot.configuration()));
-        }
+        context.emit(new Claim.SnapshotConfiguration(index, snapshot.configuration()));
         store(context, snapshot);
     }
 

@@ -6,7 +6,6 @@ import dev.lockstep.node.CpuWork;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
-import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.node.Timer;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.FailureDetection;
@@ -149,10 +148,8 @@ final class RaftNode implements Node {
                 log.baseIndex(),
                 log.configurations().asOf(log.baseIndex()),
                 log.slice(log.baseIndex() + 1, log.lastIndex())));
-        if (RuntimeFeature.PROMISE_CHECKS.isIn(context)) {
-            context.emit(new LogEndRecovered(log.lastTerm()));
-            server.readPromises.start(context, isNew);
-        }
+        context.emit(new LogEndRecovered(log.lastTerm()));
+        server.readPromises.start(context, isNew);
         checkEqual(log.baseIndex(), server.commitIndex, "a recovered log begins where the snapshot ends");
         context.emit(new RaftEvent.LogStored(log.durableIndex()));
         if (isInitialLeader) {

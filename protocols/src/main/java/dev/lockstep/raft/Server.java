@@ -29,9 +29,6 @@ final class Server {
     /** Index of the highest entry known to be committed. */
     long commitIndex;
 
-    /** Whether the run has the checks of {@link StepAudit} and {@link LeaderAudit}. Set at the start. */
-    boolean isAudited;
-
     /**
      * False once there is evidence that some server has lost its disk or is Byzantine. Assertions that depend on the
      * fault model are then disabled, and the invariants report the damage.
@@ -100,9 +97,7 @@ final class Server {
 
     /** Asserts that no earlier sync, complete or not, counts for the entries to be written from an index on. */
     void checkUnsyncedFrom(long first) {
-        if (isAudited) {
-            checkAtMost(log.coveredIndex() + 1, first, "a replaced entry needs a sync of its own");
-        }
+        checkAtMost(log.coveredIndex() + 1, first, "a replaced entry needs a sync of its own");
     }
 
     /** Asserts that the terms in the log stay monotonic if this entry is appended. */

@@ -96,11 +96,9 @@ final class SnapshotReceiver {
 
     /** The last chunk carries the whole state, so nothing else would reveal a missing or foreign chunk. */
     private void checkComplete(Incoming chunks, Snapshot whole) {
-        if (server.isAudited) {
-            checkEqual(chunks.lastIndex, whole.lastIndex(), "all chunks belong to one snapshot");
-            checkEqual(chunks.receivedBytes, whole.sizeBytes(), "each byte of a snapshot is received once");
-            checkEqual(chunks.term, server.term(), "all chunks come from one leader");
-        }
+        checkEqual(chunks.lastIndex, whole.lastIndex(), "all chunks belong to one snapshot");
+        checkEqual(chunks.receivedBytes, whole.sizeBytes(), "each byte of a snapshot is received once");
+        checkEqual(chunks.term, server.term(), "all chunks come from one leader");
     }
 
     /** A partially received snapshot. */

@@ -11,7 +11,6 @@ import dev.lockstep.byzantine.ForwardingContext;
 import dev.lockstep.node.ForwardingStorage;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.NodeContext;
-import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.node.Storage;
 import dev.lockstep.node.Timer;
 import dev.lockstep.raft.Role.Candidate;
@@ -67,18 +66,17 @@ final class StepAudit extends ForwardingContext {
         mayCampaign = server.mayCampaign();
     }
 
-    /** Enables the audits if the run has them, and returns the context for the start. */
+    /** Returns the context for the start. */
     static NodeContext ofStart(NodeContext context, Server server, boolean isNew) {
-        server.isAudited = RuntimeFeature.PROMISE_CHECKS.isIn(context);
         StepAudit audit = new StepAudit(context, server, NOBODY, null);
         audit.needsForce = !isNew;
-        return server.isAudited ? audit : context;
+        return audit;
     }
 
     /** Returns the context in which to handle a timeout. */
     static NodeContext ofTimeout(NodeContext context, Server server, Timer timer) {
         boolean isRare = timer == RaftTimer.ELECTION || timer == RaftTimer.QUORUM;
-        return isRare && server.isAudited ? new StepAudit(context, server, NOBODY, timer) : context;
+        return isRare ? new StepAudit(context, server, NOBODY, timer) : context;
     }
 
     /** Returns the context in which to handle a message of a term. */
@@ -95,7 +93,7 @@ final class StepAudit extends ForwardingContext {
                 || (message instanceof PreVote preVote && preVote.granted())
                 || message instanceof TimeoutNow
                 || message instanceof InstallSnapshot;
-        if (!isRare || !server.isAudited) {
+        if (!isRare) {
             return context;
         }
         StepAudit audit = new StepAudit(context, server, from, message);

@@ -5,14 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.node.Message;
+import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.pbft.OrderingMessage.Prepare;
 import dev.lockstep.pbft.PbftOptions.Persistence;
 import dev.lockstep.pbft.TransferMessage.Status;
 import dev.lockstep.pbft.ViewMessage.ViewChange;
 import dev.lockstep.statemachine.KeyValueStore;
+import dev.lockstep.testing.Effect;
 import dev.lockstep.testing.RecordingContext;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -119,6 +122,24 @@ class AuditsTest {
         firstSlot(primary).assign(primary.prePrepare(0, 1, Batch.NULL), Batch.NULL);
 
         fails("once per view", () -> primary.receive(primary.client(), primary.request(1)));
+    }
+
+    @Test
+    void everyRevisionReportsItsPromises() {
+        for (int revision = 1; revision <= RuntimeRevision.LATEST; revision++) {
+            RecordingContext effects = new RecordingContext(0);
+            RevisionContext revised = new RevisionContext(effects, revision);
+
+            new PbftProtocol().replica(OPTIONS, backup.cluster(), revised).start(revised);
+
+            assertThat(effects.effects()).anyMatch(emits(PromiseEvent.LogRecovered.class));
+            assertThat(effects.effects().stream().anyMatch(emits(PromiseEvent.IgnoresViewCheckpoint.class)))
+                    .isEqualTo(revision <= 5);
+        }
+    }
+
+    private static Predicate<Effect> emits(Class<?> type) {
+        return effect -> effect instanceof Effect.Emitted emitted && type.isInstance(emitted.event());
     }
 
     @Test

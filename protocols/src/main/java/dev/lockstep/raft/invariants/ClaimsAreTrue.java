@@ -26,7 +26,7 @@ final class ClaimsAreTrue extends RaftInvariant {
 
     /** Checks a claim. The caller must not pass any once a server has lost synced data. */
     void checkClaim(int node, Claim claim) {
-        if (claim instanceof Claim.FollowerStores stores && logs.checksPromises(node)) {
+        if (claim instanceof Claim.FollowerStores stores && logs.isComplete(node)) {
             requireStored(node, stores.term(), stores.follower(), stores.index());
         } else if (claim instanceof Claim.SnapshotConfiguration snapshot) {
             Configuration actual = logs.configurations(node).asOf(snapshot.index());

@@ -138,8 +138,8 @@ public final class ReplicaLogs {
         lastTerms[server] = term;
     }
 
-    /** Returns whether a server runs with {@code RuntimeFeature.PROMISE_CHECKS}, and the model is complete. */
-    boolean checksPromises(int server) {
+    /** Returns whether the model is complete: a server has reported the end of its log, and no node is Byzantine. */
+    boolean isComplete(int server) {
         return reportsLastTerm.get(server) && !isCompromised;
     }
 

@@ -36,7 +36,7 @@ final class SessionsLast extends RaftInvariant {
                 int position = (int) (++lastIndex - applied.firstIndex());
                 Verdict verdict = applied.result(position).verdict();
                 boolean isRejected = verdict == Verdict.EXPIRED || verdict == Verdict.ANOTHER_IS_OPEN;
-                if (isRejected == admit(applied.entries().get(position).command()) && logs.checksPromises(node)) {
+                if (isRejected == admit(applied.entries().get(position).command()) && logs.isComplete(node)) {
                     throw violation("server " + node + (isRejected ? " rejected" : " accepted") + " entry " + lastIndex
                                     + ", although the log shows that its session is " + (isRejected ? "" : "not ")
                                     + "valid")
