@@ -8,10 +8,12 @@ import dev.lockstep.experiment.Experiment;
 import dev.lockstep.explore.Pins;
 import dev.lockstep.explore.StartingPoint;
 import dev.lockstep.explore.generate.ScenarioGenerator;
+import dev.lockstep.scenario.PayloadPlan;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.scenario.engine.PayloadPlanner;
 import dev.lockstep.scorecard.ScorecardBuilder;
 import dev.lockstep.shrink.ScenarioText;
 import dev.lockstep.stranger.ProtocolCopies.Copy;
@@ -68,6 +70,20 @@ class UnchangedCopyTest {
             """)
     void withAPreset(String preset, String fields) throws IOException {
         assertSameRuns("{preset: " + preset + ", rtt: 10ms, duration: 5s, " + fields + "}");
+    }
+
+    @Test
+    void theOverwrittenValuesInTheLogOfAGossipStoreNeedNoHeap() {
+        // Revision 9 does not compact so short a log. Its values have 40 GB in each replica.
+        String yaml = "{runtimeRevision: 9, nodes: 3, duration: 42s, workload: {openLoop: {rate: 20, operations:"
+                + " {readShare: 0, valueSize: 50MB, keys: {count: 1}}}}, protocol: ";
+        PayloadPlan original = PayloadPlanner.planOf(Scenario.fromYaml(yaml + "gossip}"));
+        Copy copy = ProtocolCopies.unchanged("gossip");
+
+        PayloadPlan copied = copy.call(() -> PayloadPlanner.planOf(Scenario.fromYaml(yaml + copy.name() + "}")));
+
+        assertThat(copied).isEqualTo(original);
+        assertThat(copied.neededMebibytes()).isLessThan(10_000);
     }
 
     @Test

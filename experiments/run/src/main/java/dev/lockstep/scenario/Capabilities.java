@@ -4,6 +4,7 @@ import dev.lockstep.groups.GroupedProtocol;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.ExternalSystem;
 import dev.lockstep.protocol.Protocol;
+import dev.lockstep.protocol.ReleasesStoredValues;
 import java.lang.reflect.Method;
 import java.util.OptionalInt;
 
@@ -21,6 +22,7 @@ import java.util.OptionalInt;
  *     has broken may fail an operation much later
  * @param readsFromOneServer whether a client can be told which server to read from
  * @param reliesOnWriteback whether files that are written at the first start may become durable only by background writeback
+ * @param releasesStoredValues whether values that only a replica's storage has take no heap on real threads
  * @param stopsThroughHooks whether a graceful stop consists of running shutdown hooks
  * @param hasProcesses whether the nodes can run as real processes
  * @param mayEndEarly whether a run that has settled can be cut short, because no check is triggered only by its end
@@ -37,6 +39,7 @@ public record Capabilities(
         boolean poolsConnections,
         boolean readsFromOneServer,
         boolean reliesOnWriteback,
+        boolean releasesStoredValues,
         boolean stopsThroughHooks,
         boolean hasProcesses,
         boolean mayEndEarly,
@@ -56,6 +59,7 @@ public record Capabilities(
                     /* poolsConnections= */ isServer,
                     /* readsFromOneServer= */ isServer,
                     /* reliesOnWriteback= */ isServer,
+                    /* releasesStoredValues= */ ReleasesStoredValues.class.isAssignableFrom(protocol),
                     /* stopsThroughHooks= */ isServer,
                     /* hasProcesses= */ ProcessCluster.Source.class.isAssignableFrom(protocol),
                     /* mayEndEarly= */ !isServer,

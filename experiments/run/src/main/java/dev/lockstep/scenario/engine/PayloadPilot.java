@@ -1,7 +1,6 @@
 package dev.lockstep.scenario.engine;
 
 import dev.lockstep.byzantine.ForwardingContext;
-import dev.lockstep.gossip.antientropy.GossipProtocol;
 import dev.lockstep.kernel.Simulation;
 import dev.lockstep.memory.NodeSizes;
 import dev.lockstep.node.Message;
@@ -106,12 +105,7 @@ final class PayloadPilot {
     }
 
     private void sample(Simulation simulation) {
-        // the gossip store releases the bytes of the entries that only its log has
-        boolean hasBytesInStorage = !scenario.deployment()
-                .protocol()
-                .getClass()
-                .getPackageName()
-                .equals(GossipProtocol.class.getPackageName());
+        boolean hasBytesInStorage = !scenario.deployment().capabilities().releasesStoredValues();
         int sampled = Math.min(SAMPLED_REPLICAS, scenario.nodes());
         double bytes = 0;
         for (long i = 0; i < sampled; i++) {
