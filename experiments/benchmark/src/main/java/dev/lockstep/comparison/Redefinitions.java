@@ -3,8 +3,8 @@ package dev.lockstep.comparison;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.StoredMetric;
 import dev.lockstep.metric.WindowMetrics;
+import dev.lockstep.metric.YieldingMetrics;
 import dev.lockstep.protocol.Metric;
-import dev.lockstep.scenario.NewerMetrics;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,10 +40,10 @@ final class Redefinitions {
 
     /** Excludes a name that is the user's in one sweep, and a built-in metric in the other. */
     void addMeanings(MetricRegistry first, MetricRegistry other) {
-        for (String name : NewerMetrics.NAMES) {
+        for (String name : YieldingMetrics.names()) {
             if (Stream.of(first, other)
                             .flatMap(side -> side.find(name).stream())
-                            .map(NewerMetrics::yields)
+                            .map(YieldingMetrics::yields)
                             .distinct()
                             .count()
                     > 1) {

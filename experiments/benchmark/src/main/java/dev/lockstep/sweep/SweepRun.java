@@ -2,8 +2,8 @@ package dev.lockstep.sweep;
 
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.node.Internal;
-import dev.lockstep.scenario.NewerMetrics;
 import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.TakenNames;
 import dev.lockstep.store.Capsule;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +28,7 @@ public record SweepRun(
         @Nullable HeapUse heap) {
 
     public SweepRun {
-        result = NewerMetrics.withoutYielded(cell.scenario(), result);
+        result = TakenNames.withoutWithheld(cell.scenario(), result);
     }
 
     /** Creates a run without heap samples. */

@@ -8,9 +8,9 @@ import dev.lockstep.metric.MetricValues;
 import dev.lockstep.metric.ResourceNoise;
 import dev.lockstep.metric.StoredMetric;
 import dev.lockstep.metric.WindowMetrics;
+import dev.lockstep.metric.YieldingMetrics;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.recording.RunLine;
-import dev.lockstep.scenario.NewerMetrics;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -71,7 +71,7 @@ final class TrendSeries {
         Collection<Metric> added = addedMetrics(batches);
         takenNames = added.stream()
                 .map(Metric::name)
-                .filter(NewerMetrics.NAMES::contains)
+                .filter(YieldingMetrics::isYielded)
                 .toList();
         this.metrics = metrics.with(added)
                 .withReported(batches.stream()

@@ -15,9 +15,9 @@ import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.Churn;
 import dev.lockstep.scenario.MetricSelection;
-import dev.lockstep.scenario.NewerMetrics;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.TakenNames;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.sweep.EstimateText;
 import java.util.ArrayList;
@@ -151,7 +151,7 @@ public record RunSummary(@Nullable Scenario scenario, RunResult result, RunDetai
     private String churnText(Churn churn) {
         Number crashes = result.measures().get(ChurnMeasure.CRASHES);
         Number down = result.measures().get(ChurnMeasure.DOWN_SHARE);
-        if (crashes == null || (scenario != null && !NewerMetrics.measuresChurn(scenario))) {
+        if (crashes == null || (scenario != null && !TakenNames.measuresChurn(scenario))) {
             return "not measured";
         }
         String text = ReportNumbers.integer(crashes.longValue()) + (crashes.longValue() == 1 ? " crash" : " crashes");

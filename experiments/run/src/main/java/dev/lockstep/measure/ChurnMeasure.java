@@ -4,6 +4,7 @@ import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Measure;
+import dev.lockstep.protocol.Metric;
 import java.util.BitSet;
 import java.util.List;
 
@@ -12,6 +13,14 @@ import java.util.List;
 public final class ChurnMeasure implements Measure {
     public static final String CRASHES = "churnCrashes";
     public static final String DOWN_SHARE = "churnDownShare";
+    public static final Metric CRASHES_METRIC = Metric.count(
+                    CRASHES, "Crashes of the nodes with churn, of any cause, while it lasts.")
+            .neutral()
+            .absentWhen("the scenario has no churn");
+    public static final Metric DOWN_SHARE_METRIC = Metric.fraction(
+                    DOWN_SHARE, "Mean fraction of the nodes with churn that are down while it lasts.")
+            .neutral()
+            .absentWhen("no node had churn");
 
     private final BitSet nodes;
     private final BitSet down = new BitSet();

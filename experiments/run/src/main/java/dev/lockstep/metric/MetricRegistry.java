@@ -14,7 +14,6 @@ import dev.lockstep.protocol.Protocol;
 import dev.lockstep.protocol.SpreadMetrics;
 import dev.lockstep.scenario.Deployment;
 import dev.lockstep.scenario.MetricSelection;
-import dev.lockstep.scenario.NewerMetrics;
 import dev.lockstep.scenario.ProcessMetric;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.ResourceValues;
@@ -84,9 +83,9 @@ public final class MetricRegistry {
                 .with(names.contains(NodeFailureMeasure.NAME) ? List.of(CommonMetrics.NODE_FAILURES) : List.of())
                 .with(scenario.churn() == null ? List.of() : CommonMetrics.OF_CHURN)
                 .withReported(names)
-                .with(NewerMetrics.NAMES.stream()
-                        .filter(name ->
-                                names.contains(name) && !spellings(registered).contains(name))
+                .with(names.stream()
+                        .filter(name -> YieldingMetrics.isYielded(name)
+                                && !spellings(registered).contains(name))
                         .map(MetricRegistry::unregistered)
                         .toList())
                 .withAdded(scenario);
@@ -94,7 +93,7 @@ public final class MetricRegistry {
 
     /** Returns whether a metric has this name or alias, and does not yield it to one of the user's. */
     boolean reserves(String name) {
-        return find(name).filter(known -> !NewerMetrics.yields(known)).isPresent();
+        return find(name).filter(known -> !YieldingMetrics.yields(known)).isPresent();
     }
 
     /** Adds the selected metrics, except those whose events the protocol does not have. */
@@ -275,16 +274,22 @@ public final class MetricRegistry {
     }
 
     private static void yieldTo(Metric metric, Map<String, Metric> all) {
-        for (String name : NewerMetrics.NAMES) {
-            if (NewerMetrics.takes(metric, name)) {
-                all.computeIfPresent(name, (same, known) -> NewerMetrics.yields(known) ? null : known);
-            }
+        yieldTo(metric, metric.name(), all);
+        for (String alias : metric.aliases()) {
+            yieldTo(metric, alias, all);
+        }
+    }
+
+    private static void yieldTo(Metric metric, String name, Map<String, Metric> all) {
+        Metric known = all.get(name);
+        if (known != null && YieldingMetrics.yields(known) && YieldingMetrics.takes(metric, name)) {
+            all.remove(name);
         }
     }
 
     private static boolean isDisplaced(Metric metric, Collection<Metric> others) {
-        return NewerMetrics.yields(metric)
-                && others.stream().anyMatch(other -> NewerMetrics.takes(other, metric.name()));
+        return YieldingMetrics.yields(metric)
+                && others.stream().anyMatch(other -> YieldingMetrics.takes(other, metric.name()));
     }
 
     /** Returns a copy that includes the names that runs have reported. Unregistered names get an unknown direction. */
@@ -366,7 +371,7 @@ public final class MetricRegistry {
     public List<Metric> specific() {
         return all().stream()
                 .filter(metric ->
-                        !COMMON.byName.containsKey(metric.name()) || NewerMetrics.takes(metric, metric.name()))
+                        !COMMON.byName.containsKey(metric.name()) || YieldingMetrics.takes(metric, metric.name()))
                 .toList();
     }
 

@@ -3,7 +3,6 @@ package dev.lockstep.metric;
 import dev.lockstep.measure.UsageGauge;
 import dev.lockstep.measure.UsageGauge.Resource;
 import dev.lockstep.protocol.Metric;
-import dev.lockstep.scenario.NewerMetrics;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -33,7 +32,7 @@ final class UsageColumn {
     }
 
     static @Nullable Resource resourceOf(Metric metric) {
-        if (metric.recipe() != null || NewerMetrics.takes(metric, metric.name())) {
+        if (metric.recipe() != null || YieldingMetrics.takes(metric, metric.name())) {
             return null;
         }
         return switch (metric.name()) {

@@ -1,11 +1,20 @@
 package dev.lockstep.gossip.broadcast;
 
+import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.protocol.SpreadMetrics;
 import java.util.List;
 
 /** The metrics that the broadcast protocol reports. */
-final class BroadcastMetrics {
+@Internal
+public final class BroadcastMetrics {
+
+    public static final Metric OVERLAY_PARTS = Metric.count(
+                    "overlayParts",
+                    "Connected components of the overlay at the end, without nodes that are down or joining.")
+            .lowerIsBetter()
+            .acrossGroups(Metric.Aggregation.MAX)
+            .absentWhen("the overlay graph is fixed");
 
     static final List<Metric> ALL = List.of(
             Metric.count("messagesBroadcast", "Messages broadcast.").higherIsBetter(),
@@ -54,12 +63,7 @@ final class BroadcastMetrics {
                     .absentWhen("no node is up"),
             Metric.count("nodesAlone", "Live nodes without a neighbour at the end.")
                     .lowerIsBetter(),
-            Metric.count(
-                            "overlayParts",
-                            "Connected components of the overlay at the end, without nodes that are down or joining.")
-                    .lowerIsBetter()
-                    .acrossGroups(Metric.Aggregation.MAX)
-                    .absentWhen("the overlay graph is fixed"));
+            OVERLAY_PARTS);
 
     private BroadcastMetrics() {}
 }

@@ -1,0 +1,108 @@
+package dev.lockstep.metric;
+
+import com.google.common.base.Suppliers;
+import dev.lockstep.gossip.antientropy.AntiEntropyProtocol;
+import dev.lockstep.gossip.broadcast.BroadcastProtocol;
+import dev.lockstep.gossip.rumor.RumorProtocol;
+import dev.lockstep.gossip.swim.SwimProtocol;
+import dev.lockstep.node.Internal;
+import dev.lockstep.pbft.PbftProtocol;
+import dev.lockstep.protocol.Metric;
+import dev.lockstep.protocol.Protocol;
+import dev.lockstep.queueing.QueueProtocol;
+import dev.lockstep.raft.RaftProtocol;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.TakenNames;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Every built-in metric yields its name to a metric of the user's, and is then absent, unless it has one of the
+ * {@link ReservedNames}. A release can therefore add a metric without breaking a program that already uses the name.
+ */
+@Internal
+public final class YieldingMetrics {
+    private static final List<Metric> COMMON =
+            unreserved(Stream.of(CommonMetrics.OF_RUN, CommonMetrics.OF_CHURN, List.of(CommonMetrics.NODE_FAILURES))
+                    .flatMap(List::stream));
+
+    /** Lazy, because most runs need the metrics of only one protocol. */
+    private static final Supplier<List<Metric>> OF_PROTOCOLS =
+            Suppliers.memoize(() -> unreserved(Stream.<Protocol<?>>of(
+                            new RaftProtocol(),
+                            new PbftProtocol(),
+                            new RumorProtocol(),
+                            new SwimProtocol(),
+                            new AntiEntropyProtocol(),
+                            new BroadcastProtocol(),
+                            new QueueProtocol())
+                    .flatMap(protocol -> protocol.metrics().stream())));
+
+    private YieldingMetrics() {}
+
+    private static List<Metric> unreserved(Stream<Metric> metrics) {
+        return metrics.filter(metric -> !ReservedNames.ALL.contains(metric.name()))
+                .toList();
+    }
+
+    /** Returns the names of the metrics that yield. */
+    public static List<String> names() {
+        return Stream.concat(COMMON.stream(), OF_PROTOCOLS.get().stream())
+                .map(Metric::name)
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the metrics that yield this name. Several protocols may each define one. */
+    private static List<Metric> named(String name) {
+        if (ReservedNames.ALL.contains(name)) {
+            return List.of();
+        }
+        List<Metric> common = named(name, COMMON);
+        return common.isEmpty() ? named(name, OF_PROTOCOLS.get()) : common;
+    }
+
+    private static List<Metric> named(String name, List<Metric> metrics) {
+        return metrics.stream().filter(metric -> metric.name().equals(name)).toList();
+    }
+
+    /** Returns whether a built-in metric yields this name. */
+    public static boolean isYielded(String name) {
+        return !named(name).isEmpty();
+    }
+
+    /** Returns whether a metric is a built-in one that yields, and not a user's of the same name. */
+    public static boolean yields(Metric metric) {
+        for (Metric builtIn : named(metric.name())) {
+            if (TakenNames.isSame(metric, builtIn)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns whether a metric is the user's, and has this yielded name as its name or as an alias. */
+    static boolean takes(Metric metric, String name) {
+        return TakenNames.hasName(metric, name) && isYielded(name) && !yields(metric);
+    }
+
+    /** Returns the yielded names that are the user's in any of the scenarios. */
+    public static List<String> takenIn(Collection<Scenario> scenarios) {
+        return names().stream()
+                .filter(name -> scenarios.stream().anyMatch(scenario -> isTaken(scenario, name)))
+                .toList();
+    }
+
+    private static boolean isTaken(Scenario scenario, String name) {
+        return named(name).stream().allMatch(builtIn -> TakenNames.isTakenOrReported(scenario, builtIn));
+    }
+
+    /** Returns the scenario as part of a study in which these names are the user's. */
+    public static Scenario yielding(Scenario scenario, List<String> taken) {
+        return TakenNames.withholding(
+                scenario,
+                taken.stream().filter(name -> !isTaken(scenario, name)).toList());
+    }
+}
