@@ -27,7 +27,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class JavaSamplesTest {
 
-    private static final Page README = Page.read(Path.of("../README.md"));
     private static final Page GUIDE = Page.read(Path.of("../docs/guide/experiment.md"));
     private static final Page EXPERIMENTS = Page.read(Path.of("../docs/reference/experiments-in-java.md"));
     private static final Path STUDY = Path.of("src/main/java/dev/lockstep/catalog/CostOfAgreement.java");
@@ -79,8 +78,7 @@ class JavaSamplesTest {
 
     @Tag("full")
     @Test
-    void theShortExperimentsOfTheReadmeAndTheGuideRun() throws Exception {
-        assertThat(run(IMPORTS + blocks(README, "java").get(0))).contains("all checks held");
+    void theShortExperimentsOfTheGuideRun() throws Exception {
         assertThat(run(inMain(
                         blocks(GUIDE, "java").get(1) + blocks(GUIDE, "java").get(2))))
                 .contains("p99 is between ")

@@ -33,7 +33,7 @@ class QuotationTest {
         assertThat(Quotation.mismatch(sample.replace('|', '\n'), OUTPUT)).isPresent();
     }
 
-    /** The samples of the README that {@link ManualTest} does not compare, because it shortens their runs. */
+    /** The samples of the README that {@link ReadmeTest} does not compare, because their runs take too long. */
     static IntStream textBlocks() {
         return IntStream.range(0, README.size())
                 .filter(i -> README.get(i).language().equals("text"));

@@ -83,6 +83,11 @@ final class Smaller {
         return PARSED.stream().anyMatch(text::startsWith);
     }
 
+    /** Whether a command line is run, and without a change. */
+    static boolean runsAsWritten(String text) {
+        return !isParsedOnly(text) && command(text).equals(text);
+    }
+
     /** The command line that is run in place of the one that the manual has. */
     static String command(String text) {
         String smaller = text;

@@ -6,12 +6,12 @@ import dev.lockstep.scenario.TypicalCosts;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The measured error of an absolute capacity that rests on the default CPU costs. */
+/** What the default CPU costs model, and the measured error of an absolute capacity that rests on them. */
 final class DefaultCostsNote {
 
     /** The figures are from validation-capacity.md, and the sizing guide quotes this. With its prefix, it must fit one line of the scorecard. */
     static final String TEXT =
-            "default costs typically gave 6.7 times the throughput of real etcd, at worst 38; see calibrate";
+            "assumes 5us of CPU per message: typically 6.7 times etcd's throughput, up to 38; see calibrate";
 
     private DefaultCostsNote() {}
 

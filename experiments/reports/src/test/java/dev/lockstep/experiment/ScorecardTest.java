@@ -37,7 +37,7 @@ class ScorecardTest {
     void allChecksPassAndEachProtocolHasItsSmallestCluster() {
         assertThat(RESULT.assertPassed().toString())
                 .containsOnlyOnce(
-                        "[2] default costs typically gave 6.7 times the throughput of real etcd, at worst 38; see calibrate")
+                        "[2] assumes 5us of CPU per message: typically 6.7 times etcd's throughput, up to 38; see calibrate")
                 .containsPattern("rejects forged values +no +yes +no")
                 .containsPattern("3 \\(1, 0\\) +4 \\(1, 1\\) +2 \\(1, 0\\)");
     }
@@ -48,7 +48,7 @@ class ScorecardTest {
 
         assertThat(means.labels("protocol")).containsExactly("raft", "pbft", "gossip");
         assertThat(means.column(Metrics.MESSAGES_PER_OPERATION)[1]).isEqualTo(mean("pbft", "messagesPerOperation"));
-        assertThat(means.toString()).contains("peakOperationsPerSecond", "default costs typically gave");
+        assertThat(means.toString()).contains("peakOperationsPerSecond", "assumes 5us of CPU per message");
         assertThatThrownBy(() -> RESULT.table(Metric.number("lostWrite", ""))).hasMessageContaining("lostWrites");
     }
 

@@ -296,7 +296,7 @@ class FittedCostsTest {
         assertThat(List.of(result.toString(), Files.readString(directory.resolve("page.md"))))
                 .allSatisfy(text -> assertThat(text)
                         .contains("range over fits", "1.30", "measure many writers", "not fitted")
-                        .doesNotContain("default costs"));
+                        .doesNotContain("of CPU per message"));
     }
 
     @Test

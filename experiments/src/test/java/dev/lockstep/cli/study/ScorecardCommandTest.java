@@ -42,7 +42,7 @@ class ScorecardCommandTest {
                         "raft | gossip: 3 nodes, 0.5 ms round trip, 3 clients, 20 op/s, 50 % reads, seeds 1..2",
                         "all checks held in all runs", "");
         assertThat(output.out)
-                .doesNotContain("default costs", "±", "has the lowest")
+                .doesNotContain("of CPU per message", "±", "has the lowest")
                 .containsOnlyOnce("network.congestionControl=CUBIC")
                 .containsPattern("serves without a majority +no +yes")
                 .containsPattern("rejects forged values +no +no")
