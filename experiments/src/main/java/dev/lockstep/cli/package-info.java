@@ -3,7 +3,7 @@
  * that commands share. Most commands are in the subpackages {@code run}, {@code study}, {@code failure} and
  * {@code history}.
  *
- * <p>Its types are for users.
+ * <p>Its public types are for users.
  */
 @NullMarked
 package dev.lockstep.cli;

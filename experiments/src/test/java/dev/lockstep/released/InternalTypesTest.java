@@ -53,7 +53,7 @@ class InternalTypesTest {
         Predicate<String> isMember =
                 type -> type.substring(0, type.lastIndexOf('.')).equals(packageName);
         if (SupportedApi.named().stream().anyMatch(isMember)) {
-            return "Its types are for users.";
+            return "Its public types are for users.";
         }
         return SupportedApi.types().stream().anyMatch(isMember)
                 ? "Its types are internal, except those that appear in the signatures of the supported API."

@@ -6,7 +6,7 @@
  * Randomness is keyed by seed, sender, receiver, send time and index among simultaneous sends, so messages affect each
  * other only through shared queues.
  *
- * <p>Its types are for users.
+ * <p>Its public types are for users.
  */
 @NullMarked
 package dev.lockstep.network;

@@ -36,7 +36,7 @@
  * <p>{@link dev.lockstep.pbft.byzantine.PbftBehaviours} lists the Byzantine behaviours. Each is a
  * {@link dev.lockstep.pbft.byzantine.Attack} that builds its messages with a {@link dev.lockstep.pbft.byzantine.Forger}.
  *
- * <p>Its types are for users.
+ * <p>Its public types are for users.
  */
 @NullMarked
 package dev.lockstep.pbft;

@@ -47,7 +47,7 @@
  * {@link dev.lockstep.raft.invariants.RaftInvariants} lists the safety properties. {@link StepAudit},
  * {@link LeaderAudit}, {@link ReadAudit} and {@link ReadPromises} only assert, and decide nothing.
  *
- * <p>Its types are for users.
+ * <p>Its public types are for users.
  */
 @NullMarked
 package dev.lockstep.raft;

@@ -7,7 +7,7 @@
  * <p>Cryptography is modeled, not computed: it has a size and a CPU cost, and a node can sign only as itself. Whatever a
  * {@link dev.lockstep.bft.Signature} does not cover, a Byzantine node may change.
  *
- * <p>Its types are for users.
+ * <p>Its public types are for users.
  */
 @NullMarked
 package dev.lockstep.bft;

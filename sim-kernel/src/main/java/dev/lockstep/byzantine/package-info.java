@@ -6,7 +6,7 @@
  * <p>Delay, selective loss and duplication do not depend on message content and are modelled as link faults. Silence is
  * also available here, because a link heals whereas a Byzantine node remains faulty.
  *
- * <p>Its types are for users.
+ * <p>Its public types are for users.
  */
 @NullMarked
 package dev.lockstep.byzantine;

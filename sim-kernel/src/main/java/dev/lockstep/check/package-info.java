@@ -3,7 +3,7 @@
  * {@link dev.lockstep.check.History} records the operations that clients observed, and
  * {@link dev.lockstep.check.Linearizability} checks it against a sequential model.
  *
- * <p>Its types are for users.
+ * <p>Its public types are for users.
  */
 @NullMarked
 package dev.lockstep.check;

@@ -12,7 +12,7 @@
  * });
  * }</pre>
  *
- * <p>Its types are for users.
+ * <p>Its public types are for users.
  */
 @NullMarked
 package dev.lockstep.hosting;

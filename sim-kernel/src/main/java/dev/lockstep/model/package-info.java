@@ -2,7 +2,7 @@
  * Sequential specifications of common data types, against which {@link dev.lockstep.check.Linearizability} checks
  * operation histories.
  *
- * <p>Its types are for users.
+ * <p>Its public types are for users.
  */
 @NullMarked
 package dev.lockstep.model;

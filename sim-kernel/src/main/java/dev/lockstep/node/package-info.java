@@ -5,7 +5,7 @@
  * through a {@link dev.lockstep.node.NodeContext}, so the same class runs in virtual time, on real threads, and in a
  * unit test that invokes the callbacks directly.
  *
- * <p>Its types are for users.
+ * <p>Its public types are for users.
  */
 @NullMarked
 package dev.lockstep.node;

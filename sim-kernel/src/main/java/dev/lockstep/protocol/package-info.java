@@ -5,7 +5,7 @@
  * <p>Workloads submit {@link dev.lockstep.protocol.Operation}s: the protocol's client node receives an
  * {@link dev.lockstep.protocol.Invoke} from the environment and emits {@link dev.lockstep.protocol.ClientEvent}s.
  *
- * <p>Its types are for users.
+ * <p>Its public types are for users.
  */
 @NullMarked
 package dev.lockstep.protocol;

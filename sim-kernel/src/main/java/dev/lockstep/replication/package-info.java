@@ -12,7 +12,7 @@
  * <p>Simulated threads call these classes, which are not rewritten. They therefore take no locks and have no mutable
  * static state.
  *
- * <p>Its types are for users.
+ * <p>Its public types are for users.
  */
 @NullMarked
 package dev.lockstep.replication;

@@ -10,7 +10,7 @@
  * assertThat(context.sentTo(1)).containsExactly(new Pong());
  * }</pre>
  *
- * <p>Its types are for users.
+ * <p>Its public types are for users.
  */
 @NullMarked
 package dev.lockstep.testing;

@@ -3,7 +3,7 @@
  * seeds (common random numbers) and reports the per-seed differences from the first. Pairing reduces variance to the
  * extent that a seed affects both scenarios alike.
  *
- * <p>Its types are for users.
+ * <p>Its public types are for users.
  */
 @NullMarked
 package dev.lockstep.comparison;

@@ -12,7 +12,7 @@
  * Estimate p99 = result.cells().get(0).measures().get("latencyP99Millis");
  * }</pre>
  *
- * <p>Its types are for users.
+ * <p>Its public types are for users.
  */
 @NullMarked
 package dev.lockstep.sweep;

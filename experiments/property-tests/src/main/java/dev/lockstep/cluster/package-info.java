@@ -4,7 +4,7 @@
  * <p>Start with {@link dev.lockstep.cluster.TestCluster}. {@link dev.lockstep.cluster.ClusterTest} repeats a JUnit test over
  * seeds.
  *
- * <p>Its types are for users.
+ * <p>Its public types are for users.
  */
 @NullMarked
 package dev.lockstep.cluster;

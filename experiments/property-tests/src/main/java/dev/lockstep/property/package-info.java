@@ -17,7 +17,7 @@
  *
  * <p>{@link dev.lockstep.property.Exploration} and {@link dev.lockstep.property.Simulations#replay} work without jqwik.
  *
- * <p>Its types are for users.
+ * <p>Its public types are for users.
  */
 @NullMarked
 package dev.lockstep.property;

@@ -2,7 +2,7 @@
  * Sweeps and comparisons in Java. Start at {@link dev.lockstep.experiment.Experiment}. This package only configures and reads
  * the code behind {@code lockstep sweep} and {@code lockstep compare}, so both give the same results.
  *
- * <p>Its types are for users.
+ * <p>Its public types are for users.
  */
 @NullMarked
 package dev.lockstep.experiment;

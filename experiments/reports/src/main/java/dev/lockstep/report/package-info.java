@@ -1,7 +1,7 @@
 /**
  * Builds the reports that present the results of runs and studies.
  *
- * <p>Its types are for users.
+ * <p>Its public types are for users.
  */
 @NullMarked
 package dev.lockstep.report;

@@ -3,7 +3,7 @@
  * {@link dev.lockstep.control.Window} of metrics and acts through {@link dev.lockstep.control.Controls}. A scenario
  * lists its controllers as {@link dev.lockstep.control.ControllerConfig}s.
  *
- * <p>Its types are for users.
+ * <p>Its public types are for users.
  */
 @NullMarked
 package dev.lockstep.control;

@@ -2,7 +2,7 @@
  * Observers that measure and check a run from the clients' side: latency from the intended start, throughput over time,
  * availability, operation outcomes, linearizability, progress, and recovery after the last fault has healed.
  *
- * <p>Its types are for users.
+ * <p>Its public types are for users.
  */
 @NullMarked
 package dev.lockstep.measure;

@@ -6,7 +6,7 @@
  * <p>{@link dev.lockstep.metric.Signal} defines a metric from events. It, its events, the registry and
  * {@link dev.lockstep.metric.Metrics} are for users; the other types are internal.
  *
- * <p>Its types are for users.
+ * <p>Its public types are for users.
  */
 @NullMarked
 package dev.lockstep.metric;

@@ -13,7 +13,7 @@
  * a run verifies, and {@link dev.lockstep.scenario.RunResult} contains the verdicts and metrics. The implementation is
  * in the internal subpackages {@code syntax}, {@code checks}, {@code results} and {@code engine}.
  *
- * <p>Its types are for users.
+ * <p>Its public types are for users.
  */
 @NullMarked
 package dev.lockstep.scenario;

@@ -4,7 +4,7 @@
  * operation's number, and a {@link dev.lockstep.workload.WorkloadDriver} submits operations to the clients at their
  * scheduled times.
  *
- * <p>Its types are for users.
+ * <p>Its public types are for users.
  */
 @NullMarked
 package dev.lockstep.workload;

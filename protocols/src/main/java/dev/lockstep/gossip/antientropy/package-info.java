@@ -14,7 +14,7 @@
  *   <li>{@link dev.lockstep.gossip.antientropy.EntryLog} keeps the map through a restart.
  * </ul>
  *
- * <p>Its types are for users.
+ * <p>Its public types are for users.
  */
 @NullMarked
 package dev.lockstep.gossip.antientropy;

@@ -7,7 +7,7 @@
  * implements Plumtree (same authors, "Epidemic broadcast trees", SRDS 2007).
  * {@link dev.lockstep.gossip.broadcast.BroadcastNode} joins the overlay, maintains its links and forwards messages.
  *
- * <p>Its types are for users.
+ * <p>Its public types are for users.
  */
 @NullMarked
 package dev.lockstep.gossip.broadcast;

@@ -15,7 +15,7 @@
  *   <li>{@link dev.lockstep.gossip.PublishingClient} turns workload operations into rumors.
  * </ul>
  *
- * <p>Its types are for users.
+ * <p>Its public types are for users.
  */
 @NullMarked
 package dev.lockstep.gossip.rumor;

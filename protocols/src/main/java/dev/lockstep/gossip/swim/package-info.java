@@ -17,7 +17,7 @@
  *
  * <p>A view stores only its differences from the initial membership, so ten thousand members fit in a laptop's memory.
  *
- * <p>Its types are for users.
+ * <p>Its public types are for users.
  */
 @NullMarked
 package dev.lockstep.gossip.swim;

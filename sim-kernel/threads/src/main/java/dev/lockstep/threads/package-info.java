@@ -15,7 +15,7 @@
  * {@code files}, {@code jdk}, {@code security}, {@code net.guest}, {@code net}, {@code http}, {@code process}, {@code management}, and then
  * {@code loader}, {@code defined} and {@code reflection} together. This package and {@code guest} are on top.
  *
- * <p>Its types are for users.
+ * <p>Its public types are for users.
  */
 @NullMarked
 package dev.lockstep.threads;
