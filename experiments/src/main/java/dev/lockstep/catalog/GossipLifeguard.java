@@ -140,8 +140,8 @@ public final class GossipLifeguard implements CatalogEntry {
         session.out().println(table);
         session.out().println();
         session.out()
-                .println("sums of " + runs
-                        + " runs each; false positive: a live member that never stalls is marked dead");
+                .println("sums of " + NumberFormats.counted(runs, "run")
+                        + " each; false positive: a live member that never stalls is marked dead");
         session.out()
                 .println(
                         "published: Dadgar, Phillips and Currey, arXiv:1707.00788 (128 members, alpha 5, beta 6, K 3, S 8)");

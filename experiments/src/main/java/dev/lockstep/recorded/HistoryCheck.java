@@ -3,6 +3,7 @@ package dev.lockstep.recorded;
 import dev.lockstep.check.Contradiction;
 import dev.lockstep.check.Judgement;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.NumberFormats;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -96,9 +97,8 @@ public record HistoryCheck(
             notes.add("the initial state is assumed to be empty; if it was not, set --initial");
         }
         for (Judgement.Open open : judgement.open()) {
-            undecided.add(
-                    open.part() + ", with " + open.operations() + " operations: the search reached its limit after "
-                            + open.configurations() + " steps; increase --limit");
+            undecided.add(open.part() + ", with " + NumberFormats.counted(open.operations(), "operation")
+                    + ": the search reached its limit after " + open.configurations() + " steps; increase --limit");
         }
         return new HistoryCheck(
                 model.name(),

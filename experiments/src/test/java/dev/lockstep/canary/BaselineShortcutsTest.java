@@ -295,7 +295,7 @@ class BaselineShortcutsTest {
         }
 
         assertThat(compare(0))
-                .contains("1 of 1 cases have unchanged", isFileKept ? "--set duration=3s" : "stored copy runs");
+                .contains("1 of 1 case has unchanged", isFileKept ? "--set duration=3s" : "stored copy runs");
         assertThat(compare(1, DELAY + "8ms")).contains("REGRESSION", "was 7ms and is now 8ms");
         assertThat(compare(0, DELAY + "6ms", "--duration=4s")).contains("was 3s and is now 4s");
         assertThat(withDefect(Defect.TEN_TIMES_SLOWER, 1)).contains("REGRESSION");

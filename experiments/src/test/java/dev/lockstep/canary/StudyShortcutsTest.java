@@ -308,7 +308,7 @@ class StudyShortcutsTest {
         Files.writeString(suite.resolve("notes.json"), "{}");
         Path below = failing.write(suite.resolve("open"));
 
-        assertThat(run(ExitCode.HELD, "replay --all ~/suite")).contains("0 of 1 capsules", "open were not replayed");
+        assertThat(run(ExitCode.HELD, "replay --all ~/suite")).contains("0 of 1 capsule ", "open were not replayed");
         Files.move(below, suite.resolve("lost-write.json"));
         run(ExitCode.FAILED, "replay --all ~/suite");
     }

@@ -91,7 +91,7 @@ class TablesBesideTest {
     @Test
     void valuesOfSetAreFoundThereToo() {
         assertThat(execute("run", folder + "/s.yaml", "--set", "workload.trace.csv=other.csv").out)
-                .contains("\n1 operations invoked");
+                .contains("\n1 operation invoked");
         Output sweep = execute("sweep", folder + "/s.yaml", "--set", "workload.trace.csv=other.csv,trace.csv");
         assertThat(sweep.exitCode).isZero();
         assertThat(sweep.out).containsOnlyOnce("note: the measurements have no round-trip time within");

@@ -222,7 +222,7 @@ class ReleaseOracleTest {
             return Optional.of(() -> {
                 Outcome same = current.execute("baseline compare " + file);
                 assertThat(same.out() + same.err())
-                        .contains("1 of 1 cases have unchanged fingerprints; no case is worse");
+                        .contains("1 of 1 case has unchanged fingerprints; no case is worse");
                 assertThat(same.exitCode()).as(same.out()).isZero();
 
                 JsonNode slower = ScenarioTree.of(scenario)

@@ -55,7 +55,7 @@ class SixthReleaseFilesTest {
     void aBaselineKeepsTheRevisionThatItsCaseSets() {
         assertThat(execute("baseline", "compare", path("baseline.json")))
                 .startsWith("0")
-                .contains("1 of 1 cases have unchanged fingerprints");
+                .contains("1 of 1 case has unchanged fingerprints");
     }
 
     @Test

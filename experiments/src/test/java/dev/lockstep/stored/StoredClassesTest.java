@@ -52,7 +52,7 @@ class StoredClassesTest {
         assertThat(fixed.lockstep("replay", capsule))
                 .containsOnlyOnce(NOTE + "class directories changed")
                 .contains("did not recur");
-        assertThat(fixed.lockstep("replay --all ~/")).contains(NOTE, "0 of 1 capsules fail");
+        assertThat(fixed.lockstep("replay --all ~/")).contains(NOTE, "0 of 1 capsule fails");
         assertThat(fixed.lockstep("replay --json", capsule)).contains("\"otherClasses\":\"" + NOTE);
     }
 

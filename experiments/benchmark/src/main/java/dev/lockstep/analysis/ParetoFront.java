@@ -2,6 +2,7 @@ package dev.lockstep.analysis;
 
 import dev.lockstep.comparison.Difference;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.NumberFormats;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.sweep.Cell;
@@ -120,7 +121,7 @@ public record ParetoFront(Objective first, Objective second, List<Point> points,
                 int present = values.size();
                 if (samples.runs(cell) > present) {
                     warnings.add(cell.text() + " is not on the front: " + name + " has a value in " + present + " of "
-                            + samples.runs(cell) + " runs");
+                            + NumberFormats.counted(samples.runs(cell), "run"));
                 }
             }
         }

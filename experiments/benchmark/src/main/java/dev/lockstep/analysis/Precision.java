@@ -1,6 +1,7 @@
 package dev.lockstep.analysis;
 
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.NumberFormats;
 import dev.lockstep.data.NumberText;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.node.Internal;
@@ -115,10 +116,10 @@ public final class Precision implements CellStopping {
         List<String> lines = new ArrayList<>();
         lines.add(String.format(
                 Locale.ROOT,
-                "until %s: reached in %,d of %,d cells%s",
+                "until %s: reached in %,d of %s%s",
                 text,
                 reached.size(),
-                cells.size(),
+                NumberFormats.counted(cells.size(), "cell"),
                 reached.isEmpty() ? "" : ", with " + range(reached) + " seeds"));
         lines.addAll(misses());
         return lines;

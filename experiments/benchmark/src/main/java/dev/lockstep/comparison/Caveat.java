@@ -1,6 +1,7 @@
 package dev.lockstep.comparison;
 
 import com.google.common.collect.ImmutableMap;
+import dev.lockstep.data.NumberFormats;
 import dev.lockstep.sweep.Estimate;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -45,7 +46,9 @@ public record Caveat(Kind kind, String arm, Map<String, String> cell, String tex
                 .limit(MAX_FIELDS)
                 .map(field -> field.path() + " is " + field.other() + " instead of " + field.first())
                 .collect(Collectors.joining("; "));
-        String more = fields.size() > MAX_FIELDS ? "; and " + (fields.size() - MAX_FIELDS) + " more fields" : "";
+        String more = fields.size() > MAX_FIELDS
+                ? "; and " + NumberFormats.counted(fields.size() - MAX_FIELDS, "more field")
+                : "";
         return new Caveat(
                 Kind.DIFFERENT_WORKLOAD,
                 arm,

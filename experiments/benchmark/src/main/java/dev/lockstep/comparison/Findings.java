@@ -1,5 +1,6 @@
 package dev.lockstep.comparison;
 
+import dev.lockstep.data.NumberFormats;
 import dev.lockstep.sweep.Axis;
 import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.NumericAxis;
@@ -91,7 +92,7 @@ final class Findings {
         boolean areFew = significant.size() <= MAX_NAMED;
         String here = areFew
                 ? "at " + named(significant.stream().map(Difference::cell).toList())
-                : "in " + significant.size() + " of " + cells + " cells";
+                : "in " + significant.size() + " of " + NumberFormats.counted(cells, "cell");
         String there = !areFew && others.size() <= MAX_NAMED
                 ? "at " + named(others)
                 : (untested == 0 ? "in the other " : "in ") + others.size();
@@ -108,7 +109,7 @@ final class Findings {
     }
 
     private static String among(List<Difference> some, int cells) {
-        String count = some.size() + " of " + cells + " cells";
+        String count = some.size() + " of " + NumberFormats.counted(cells, "cell");
         return some.size() > MAX_NAMED
                 ? count
                 : count + " (" + named(some.stream().map(Difference::cell).toList()) + ")";

@@ -1,6 +1,7 @@
 package dev.lockstep.comparison;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.data.NumberFormats;
 import dev.lockstep.sweep.Axis;
 import dev.lockstep.sweep.Measured;
 import dev.lockstep.sweep.NumericAxis;
@@ -122,7 +123,7 @@ final class PairedRuns {
             if (pairs < 2 || pairs < Math.max(runs.get(0).size(), runs.get(arm).size())) {
                 String reason = (pairs < 2
                                 ? " not compared (needs two pairs of runs): "
-                                : " compared over " + pairs + " pairs only: ")
+                                : " compared over " + NumberFormats.counted(pairs, "pair") + " only: ")
                         + coverage(measure, cell, 0) + ", " + coverage(measure, cell, arm);
                 missing.computeIfAbsent(reason, unseen -> new ArrayList<>()).add(measure);
             }
@@ -136,7 +137,7 @@ final class PairedRuns {
         return arms.get(arm)
                 + (runs.isEmpty()
                         ? " has no usable run"
-                        : " has a value in " + present + " of " + runs.size() + " runs");
+                        : " has a value in " + present + " of " + NumberFormats.counted(runs.size(), "run"));
     }
 
     private List<Map<Long, Map<String, Measured>>> cell(Map<String, String> parameters) {

@@ -73,7 +73,7 @@ public final class StoredComparison {
         noteExcluded(first, inFirst.size());
         noteExcluded(other, inOther.size());
         if (failed > 0) {
-            notes.add("excluded: " + failed + " pairs in which a check failed");
+            notes.add("excluded: " + NumberFormats.counted(failed, "pair") + " in which a check failed");
         }
         noteUndecided(firstFolder, inFirst.values());
         noteUndecided(otherFolder, inOther.values());
@@ -369,7 +369,8 @@ public final class StoredComparison {
                     : FieldDifference.between(inFirst, inOther);
             differing.stream().limit(MAX_NAMED).forEach(field -> note(field.path(), field.first(), field.other()));
             if (differing.size() > MAX_NAMED) {
-                notes.add("the sweeps differ in " + (differing.size() - MAX_NAMED) + " more fields of their scenarios");
+                notes.add("the sweeps differ in " + NumberFormats.counted(differing.size() - MAX_NAMED, "more field")
+                        + " of their scenarios");
             }
         }
     }

@@ -1,6 +1,7 @@
 package dev.lockstep.scorecard;
 
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.NumberFormats;
 import dev.lockstep.measure.Quorum;
 import dev.lockstep.scenario.Capabilities;
 import dev.lockstep.scenario.Checks;
@@ -70,8 +71,8 @@ public record Contender(Scenario scenario) {
         List<String> notes = new ArrayList<>();
         Stream.concat(Stream.of(scenario.nodes()), scalingSizes.stream())
                 .filter(sizes::isTooSmallForByzantine)
-                .forEach(size -> notes.add(name() + " tolerates no Byzantine replica with " + size + " nodes; it needs "
-                        + sizes.atLeast(size)));
+                .forEach(size -> notes.add(name() + " tolerates no Byzantine replica with "
+                        + NumberFormats.counted(size, "node") + "; it needs " + sizes.atLeast(size)));
         if (new UnavailableAttacks(scenario).lacksSchema()) {
             notes.add(
                     name() + " has no MessageSchema, so its Byzantine leader forges at most the results in its replies"
@@ -104,7 +105,8 @@ public record Contender(Scenario scenario) {
                 obstacle = rejectedSize.getMessage();
             }
         }
-        throw new InvalidInputException("no cluster of " + name + " is known to tolerate " + faults + " faults: "
-                + obstacle + "; compare at an equal number of nodes instead");
+        throw new InvalidInputException(
+                "no cluster of " + name + " is known to tolerate " + NumberFormats.counted(faults, "fault") + ": "
+                        + obstacle + "; compare at an equal number of nodes instead");
     }
 }

@@ -2,6 +2,7 @@ package dev.lockstep.threshold;
 
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.NumberFormats;
 import dev.lockstep.data.NumberText;
 import dev.lockstep.measure.ErrorBudget;
 import dev.lockstep.measure.LatencyStatistic;
@@ -347,8 +348,8 @@ final class Threshold {
                 : ", including " + this.missing + " without a value" + (window == null ? "" : " (" + whyAbsent + ")");
         String worst = worstRun == null ? "" : "; at worst " + value + ", " + worstRun;
         return (isMet()
-                        ? "met in all " + runs + " runs"
-                        : "CROSSED in " + violations + " of " + runs + " runs" + missing)
+                        ? (runs == 1 ? "met in " : "met in all ") + NumberFormats.counted(runs, "run")
+                        : "CROSSED in " + violations + " of " + NumberFormats.counted(runs, "run") + missing)
                 + worst
                 + hint;
     }

@@ -2,6 +2,7 @@ package dev.lockstep.tuning;
 
 import dev.lockstep.comparison.Difference;
 import dev.lockstep.control.search.AlphaSpending;
+import dev.lockstep.data.NumberFormats;
 import dev.lockstep.sweep.Estimate;
 import java.util.List;
 import java.util.Locale;
@@ -138,7 +139,8 @@ final class Acceptance {
 
     private static String describeViolations(Evaluation candidate) {
         List<String> bounds = candidate.violated().entrySet().stream()
-                .map(bound -> bound.getKey() + " with " + bound.getValue() + " of " + candidate.seeds() + " seeds")
+                .map(bound -> bound.getKey() + " with " + bound.getValue() + " of "
+                        + NumberFormats.counted(candidate.seeds(), "seed"))
                 .toList();
         return "breaks " + String.join(", ", bounds);
     }

@@ -2,6 +2,7 @@ package dev.lockstep.story;
 
 import com.google.common.base.Strings;
 import com.google.common.collect.Iterables;
+import dev.lockstep.data.NumberFormats;
 import dev.lockstep.node.Message;
 import dev.lockstep.protocol.Invoke;
 import dev.lockstep.protocol.Telling;
@@ -71,7 +72,7 @@ final class DataFlowText {
                 .toList();
         lines.add("causal slice, "
                 + (shown.size() < flow.slice().size() ? "the " + shown.size() + " most relevant of " : "")
-                + flow.slice().size() + " steps:");
+                + NumberFormats.counted(flow.slice().size(), "step") + ":");
         shown.forEach(event -> lines.addAll(step(event, shown)));
         Violation violation = recording.violation();
         if (violation != null && recording.failedAtEnd()) {

@@ -1,5 +1,6 @@
 package dev.lockstep.story;
 
+import dev.lockstep.data.NumberFormats;
 import dev.lockstep.node.Envelope;
 import dev.lockstep.node.Message;
 import dev.lockstep.protocol.Cluster;
@@ -167,7 +168,7 @@ final class DeviationText {
             comparisons(first).forEach(line -> lines.add("  " + line));
         });
         if (messages.size() > MAX_MESSAGES) {
-            lines.add("and " + (messages.size() - MAX_MESSAGES) + " more messages");
+            lines.add("and " + NumberFormats.counted(messages.size() - MAX_MESSAGES, "more message"));
         }
         return lines;
     }

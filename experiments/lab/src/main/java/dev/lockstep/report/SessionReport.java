@@ -62,8 +62,8 @@ public final class SessionReport {
         out.println("started      " + session.startedAt()
                 + (session.endedAt() == null ? "" : "   ended " + session.endedAt()));
         out.println("lockstep     " + session.lockstepVersion());
-        out.println("machine      " + session.host() + ", " + session.system() + ", " + session.processors()
-                + " processors, Java " + session.jvm());
+        out.println("machine      " + session.host() + ", " + session.system() + ", "
+                + ReportNumbers.counted(session.processors(), "processor") + ", Java " + session.jvm());
         if (session.fingerprint() != null) {
             out.println("fingerprint  " + session.fingerprint());
         }

@@ -65,7 +65,7 @@ public final class TrendsPage {
 
     private static Verdict verdict(List<Trend> trends, int days) {
         if (trends.isEmpty()) {
-            return new Verdict(Tone.PLAIN, "no run of the last " + days + " days matches");
+            return new Verdict(Tone.PLAIN, "no run of the last " + ReportNumbers.counted(days, "day") + " matches");
         }
         long alerting =
                 trends.stream().filter(trend -> !latestRules(trend).isEmpty()).count();

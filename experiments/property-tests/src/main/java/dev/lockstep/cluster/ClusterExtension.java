@@ -1,5 +1,6 @@
 package dev.lockstep.cluster;
 
+import dev.lockstep.data.NumberFormats;
 import dev.lockstep.scenario.ConsoleProgress;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.store.CommandForm;
@@ -108,8 +109,8 @@ final class ClusterExtension implements TestTemplateInvocationContextProvider {
 
         @Override
         public synchronized void close() {
-            warnings.forEach((warning, seeds) ->
-                    ConsoleText.standardOutput().println(name + ", " + seeds + " of " + passed + " seeds: " + warning));
+            warnings.forEach((warning, seeds) -> ConsoleText.standardOutput()
+                    .println(name + ", " + seeds + " of " + NumberFormats.counted(passed, "seed") + ": " + warning));
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.lockstep.property;
 
 import com.google.common.base.Ascii;
+import dev.lockstep.data.NumberFormats;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -56,7 +57,7 @@ final class Abridge {
     }
 
     private static String omitted(int lines, String whole) {
-        return "         ... " + lines + " more lines in the " + whole;
+        return "         ... " + NumberFormats.counted(lines, "more line") + " in the " + whole;
     }
 
     static String oneLine(String text) {

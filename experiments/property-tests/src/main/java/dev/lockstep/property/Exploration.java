@@ -3,6 +3,7 @@ package dev.lockstep.property;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.NumberFormats;
 import dev.lockstep.data.Quantities;
 import dev.lockstep.explore.Finding;
 import dev.lockstep.explore.Hunt;
@@ -183,8 +184,8 @@ public final class Exploration {
             capsule = shrunk.capsule();
             found += String.format(
                     Locale.ROOT,
-                    "; %,d more runs left %d of its %,d faults and actions%s",
-                    shrunk.runs(),
+                    "; %s left %d of its %,d faults and actions%s",
+                    NumberFormats.counted(shrunk.runs(), "more run"),
                     shrunk.steps(),
                     shrunk.stepsBefore(),
                     shrunk.isCutShort() ? "; shrinking did not finish within its limits" : "");

@@ -121,7 +121,7 @@ final class ChangeTable {
     }
 
     private static String coverage(int seeds, CaseComparison one) {
-        return seeds == 0 ? "absent" : seeds + " of " + one.seeds() + " seeds";
+        return seeds == 0 ? "absent" : seeds + " of " + ReportNumbers.counted(one.seeds(), "seed");
     }
 
     /** The upper limit keeps an availability of 0.99996 from reading as 1. */

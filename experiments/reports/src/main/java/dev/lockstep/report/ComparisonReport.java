@@ -130,7 +130,8 @@ public final class ComparisonReport {
                 .toList();
         Outcome outcome = outcome(metrics, shown, stored.compare(warned).warnings());
         outcome.summary()
-                .setUp(String.join(" | ", comparison.arms()) + ": " + stored.pairs() + " pairs of stored runs")
+                .setUp(String.join(" | ", comparison.arms()) + ": " + ReportNumbers.counted(stored.pairs(), "pair")
+                        + " of stored runs")
                 .notes(stored.notes())
                 .showing(shown)
                 .deadline(deadline(stored))

@@ -52,8 +52,9 @@ public record FailedTrial(long seed, Violation violation) {
             String seeds =
                     failed.stream().map(trial -> String.valueOf(trial.seed)).collect(Collectors.joining(", "));
             int more = count - failed.size();
-            lines.add(ReportNumbers.integer(count) + " of " + ReportNumbers.integer(trials) + " trials failed: seeds "
-                    + seeds + (more == 0 ? "" : " and " + ReportNumbers.integer(more) + " more"));
+            lines.add(ReportNumbers.integer(count) + " of " + ReportNumbers.counted(trials, "trial")
+                    + (count == 1 ? " failed: seed " : " failed: seeds ") + seeds
+                    + (more == 0 ? "" : " and " + ReportNumbers.integer(more) + " more"));
         }
         return lines;
     }

@@ -104,7 +104,7 @@ final class ResourceTables {
         ThreadUse all = replicas.stream().map(ResourceUse.NodeUse::use).reduce(new ThreadUse(0L, 0L), ThreadUse::plus);
         addThread(
                 table,
-                ReportNumbers.integer(replicas.size()) + " nodes",
+                ReportNumbers.counted(replicas.size(), "node"),
                 all,
                 seconds,
                 ReportNumbers.integer(replicas.stream()
@@ -191,8 +191,8 @@ final class ResourceTables {
                 late.maxNanos() / NANOS_PER_MILLI,
                 lost == 0
                         ? ""
-                        : "\n" + ReportNumbers.integer(lost)
-                                + " messages dropped at full inboxes, TCP windows or NICs");
+                        : "\n" + ReportNumbers.counted(lost, "message")
+                                + " dropped at full inboxes, TCP windows or NICs");
     }
 
     /** Returns a fact each for sockets and the disk, with the values that were measured. */

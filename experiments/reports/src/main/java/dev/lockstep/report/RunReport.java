@@ -250,7 +250,7 @@ public final class RunReport {
     private static TextTable phases(RunResult result) {
         long operations = result.phases().get(0).operations();
         TextTable table = new TextTable()
-                .text("phase, of " + ReportNumbers.integer(operations) + " operations")
+                .text("phase, of " + ReportNumbers.counted(operations, "operation"))
                 .figures("mean, ms", "fraction", "p50", "p99", "max");
         for (PhaseLatency phase : result.phases()) {
             table.row(

@@ -2,6 +2,7 @@ package dev.lockstep.report;
 
 import com.google.common.collect.Lists;
 import dev.lockstep.data.DurationText;
+import dev.lockstep.data.NumberFormats;
 import dev.lockstep.measure.Availability;
 import dev.lockstep.measure.LeaseMeasure;
 import dev.lockstep.measure.LinearizableClients;
@@ -33,8 +34,8 @@ final class RunSentences {
     static String counts(OperationCounts counts) {
         return String.format(
                 Locale.ROOT,
-                "%,d operations invoked: %,d ok, %,d failed, %,d abandoned, %,d pending at the end",
-                counts.invoked(),
+                "%s invoked: %,d ok, %,d failed, %,d abandoned, %,d pending at the end",
+                NumberFormats.counted(counts.invoked(), "operation"),
                 counts.succeeded(),
                 counts.failed(),
                 counts.abandoned(),

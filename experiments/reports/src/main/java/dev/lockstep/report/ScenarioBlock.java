@@ -59,6 +59,6 @@ public final class ScenarioBlock {
         int lastLine = text.lastIndexOf('\n', MAX_STRING_LENGTH);
         String begin = text.substring(0, lastLine < 0 ? MAX_STRING_LENGTH : lastLine);
         String rest = text.substring(begin.length()).strip();
-        return begin + "\n... and " + ReportNumbers.integer(rest.lines().count()) + " more lines\n";
+        return begin + "\n... and " + ReportNumbers.counted(rest.lines().count(), "more line") + "\n";
     }
 }

@@ -43,7 +43,7 @@ public final class SweepLines {
         List<String> lines = new ArrayList<>(differences(scenarios));
         notes.stream().limit(MAX_NOTES).forEach(note -> lines.add("note: " + note));
         if (notes.size() > MAX_NOTES) {
-            lines.add("note: " + (notes.size() - MAX_NOTES) + " more notes omitted");
+            lines.add("note: " + NumberFormats.counted(notes.size() - MAX_NOTES, "more note") + " omitted");
         }
         return lines;
     }

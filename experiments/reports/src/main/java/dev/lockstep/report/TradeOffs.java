@@ -1,6 +1,7 @@
 package dev.lockstep.report;
 
 import com.google.common.collect.Lists;
+import dev.lockstep.data.NumberFormats;
 import dev.lockstep.report.Ranking.Goal;
 import dev.lockstep.scorecard.Criterion;
 import dev.lockstep.scorecard.Disruption;
@@ -110,7 +111,7 @@ final class TradeOffs {
     }
 
     private static String ofSeeds(long count, Score score) {
-        return " with " + count + " of " + score.seeds() + " seeds";
+        return " with " + count + " of " + NumberFormats.counted(score.seeds(), "seed");
     }
 
     private String availability() {

@@ -224,7 +224,7 @@ public record TrialsSummary(@Nullable Scenario scenario, TrialsReport report, Li
         for (Map.Entry<String, Spread> metric : metrics) {
             Spread spread = metric.getValue();
             String coverage = spread.count() < report.trials() - report.failedTrials()
-                    ? " (in " + ReportNumbers.integer(spread.count()) + " trials)"
+                    ? " (in " + ReportNumbers.counted(spread.count(), "trial") + ")"
                     : "";
             List<String> row = new ArrayList<>(List.of(
                     naming.apply(metric.getKey()) + coverage,

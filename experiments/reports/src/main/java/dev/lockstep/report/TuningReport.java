@@ -388,7 +388,7 @@ public final class TuningReport {
         Optional<Step> best = tuning.steps().stream()
                 .filter(step -> step.verdict() == REVERTED && step.level() != null && step.gain() != null)
                 .max(Comparator.comparingDouble(TuningReport::meanGain));
-        String tried = "no gain: of " + tuning.steps().size() + " other settings none gains "
+        String tried = "no gain: of " + NumberFormats.counted(tuning.steps().size(), "other setting") + " none gains "
                 + percent(tuning.plan().leastGain())
                 + " or more with statistical significance and no loss of availability or reach";
         return best.map(step -> tried + "; the best of them, " + step.assignments() + ", "

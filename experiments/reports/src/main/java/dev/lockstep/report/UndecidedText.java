@@ -23,8 +23,8 @@ final class UndecidedText {
             int shown = parts.size() > MAX_PARTS + 1 ? MAX_PARTS : parts.size();
             parts.subList(0, shown).forEach(part -> lines.add(of(part)));
             if (shown < parts.size()) {
-                lines.add(name + " is undecided in " + ReportNumbers.integer(parts.size() - shown)
-                        + " more cases, which the JSON result lists");
+                lines.add(name + " is undecided in " + ReportNumbers.counted(parts.size() - shown, "more case")
+                        + ", which the JSON result lists");
             }
         });
         return lines;

@@ -15,7 +15,7 @@ final class Warnings {
         List<String> lines = new ArrayList<>();
         warnings.stream().limit(MAX_SHOWN).forEach(warning -> lines.add("warning: " + warning));
         if (warnings.size() > MAX_SHOWN) {
-            lines.add("and " + ReportNumbers.integer(warnings.size() - MAX_SHOWN) + " more warnings");
+            lines.add("and " + ReportNumbers.counted(warnings.size() - MAX_SHOWN, "more warning"));
         }
         return lines;
     }

@@ -67,12 +67,12 @@ public record Decision(
         if (leaders.size() == 1) {
             parts.add("transfer leadership to node " + leaders.get(0));
         } else if (!leaders.isEmpty()) {
-            parts.add("transfer " + NumberFormats.integer(leaders.size()) + " leaders");
+            parts.add("transfer " + NumberFormats.counted(leaders.size(), "leader"));
         }
         if (actions.size() == 1) {
             parts.add(actions.get(0).action() + " in group " + actions.get(0).group());
         } else if (!actions.isEmpty()) {
-            parts.add(NumberFormats.integer(actions.size()) + " administrative actions");
+            parts.add(NumberFormats.counted(actions.size(), "administrative action"));
         }
         if (loadFactor != null) {
             parts.add("load factor " + NumberFormats.significant(loadFactor, 3));

@@ -5,6 +5,7 @@ import dev.lockstep.check.Invariant;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.check.Undecided;
 import dev.lockstep.data.DurationText;
+import dev.lockstep.data.NumberFormats;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultEvent;
 import dev.lockstep.fault.FaultType;
@@ -357,8 +358,9 @@ public final class Watchdog implements Invariant {
     }
 
     private InvariantViolation stalled(long sinceNanos) {
-        return violation("no progress since " + DurationText.formatNanos(sinceNanos) + ", with " + waits.pending()
-                        + " operations pending; the watchdog timeout is " + DurationText.formatNanos(timeoutNanos))
+        return violation("no progress since " + DurationText.formatNanos(sinceNanos) + ", with "
+                        + NumberFormats.counted(waits.pending(), "operation") + " pending; the watchdog timeout is "
+                        + DurationText.formatNanos(timeoutNanos))
                 .rule("stalled")
                 .nodes(waitingClients());
     }

@@ -129,7 +129,7 @@ class LivenessTest {
             }
             assertThatThrownBy(() -> watchdog.finish(42 * SECOND_NANOS))
                     .isInstanceOf(InvariantViolation.class)
-                    .hasMessageContaining("no progress since 36.000000001s, with 1 operations pending");
+                    .hasMessageContaining("no progress since 36.000000001s, with 1 operation pending");
         }
 
         @Test

@@ -4,6 +4,7 @@ import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.check.Undecided;
+import dev.lockstep.data.NumberFormats;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultEvent;
 import dev.lockstep.host.NodeLifecycle;
@@ -267,7 +268,8 @@ final class FinalReadsCheck implements Invariant {
             key(name).lastErrors.forEach((connection, error) -> {
                 if (connection.server == server
                         && failures.getOrDefault(connection, 0) >= ExternalSystem.FAILURES_TO_CONFIRM) {
-                    String which = " of " + unread.size() + " of " + keys.size() + " keys, such as " + name;
+                    String which = " of " + unread.size() + " of " + NumberFormats.counted(keys.size(), "key")
+                            + ", such as " + name;
                     throw unreadable(server, which, error).key(name);
                 }
             });
@@ -420,7 +422,8 @@ final class FinalReadsCheck implements Invariant {
                         name(),
                         nameOf(server),
                         0,
-                        unread + " of " + keys.size() + " keys could not be read within options.finalReads"
+                        unread + " of " + NumberFormats.counted(keys.size(), "key")
+                                + " could not be read within options.finalReads"
                                 + (lastErrors.containsKey(server) ? " (" + lastErrors.get(server) + ")" : "")
                                 + (causeOfLag() == null ? "" : "; " + causeOfLag())));
             }

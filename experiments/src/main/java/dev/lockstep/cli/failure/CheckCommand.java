@@ -5,6 +5,7 @@ import dev.lockstep.cli.ExitCode;
 import dev.lockstep.cli.OptionValues;
 import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
+import dev.lockstep.data.NumberFormats;
 import dev.lockstep.recorded.HistoryCheck;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -65,7 +66,7 @@ public final class CheckCommand extends Subcommand {
     }
 
     private static void print(HistoryCheck check, PrintStream out) {
-        out.println(check.operations() + " operations, model " + check.model());
+        out.println(NumberFormats.counted(check.operations(), "operation") + ", model " + check.model());
         if (check.undecided().size() > 1) {
             out.println(verdict(check)); // there may be thousands
         }

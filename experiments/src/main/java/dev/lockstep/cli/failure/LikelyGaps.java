@@ -1,6 +1,7 @@
 package dev.lockstep.cli.failure;
 
 import dev.lockstep.data.ClassFiles;
+import dev.lockstep.data.NumberFormats;
 import dev.lockstep.scenario.Deployment;
 import dev.lockstep.scenario.ReplicaSettings;
 import dev.lockstep.scenario.Scenario;
@@ -121,7 +122,7 @@ final class LikelyGaps {
             kind.stream().limit(all ? kind.size() : 1).forEach(place -> out.println("      " + describe(place)));
         }
         if (shown < kinds.size()) {
-            out.println("  and " + (kinds.size() - shown) + " more kinds");
+            out.println("  and " + NumberFormats.counted(kinds.size() - shown, "more kind"));
         }
     }
 

@@ -3,6 +3,7 @@ package dev.lockstep.cli.failure;
 import dev.lockstep.cli.CommandSession;
 import dev.lockstep.cli.ExitCode;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.NumberFormats;
 import dev.lockstep.scenario.ConsoleProgress;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.shrink.LastingReplay;
@@ -116,7 +117,8 @@ final class ReplaySuite {
             session.printJson(lines);
         } else {
             session.out()
-                    .println(failing + " of " + lines.size() + " capsules fail"
+                    .println(failing + " of " + NumberFormats.counted(lines.size(), "capsule")
+                            + (lines.size() == 1 ? " fails" : " fail")
                             + (undecided == 0 ? "" : ", " + undecided + " undecided")
                             + (unreadable == 0 ? "" : ", " + unreadable + " cannot be read"));
         }

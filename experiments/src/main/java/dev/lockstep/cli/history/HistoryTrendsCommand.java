@@ -6,6 +6,7 @@ import dev.lockstep.cli.OptionValues;
 import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.NumberFormats;
 import dev.lockstep.history.HistoryFilter;
 import dev.lockstep.history.HistoryStore;
 import dev.lockstep.history.Period;
@@ -111,7 +112,7 @@ public final class HistoryTrendsCommand extends Subcommand {
         if (session.isJson()) {
             session.printJson(Map.of("trends", trends));
         } else if (trends.isEmpty()) {
-            session.out().println("no run of the last " + days + " days matches");
+            session.out().println("no run of the last " + NumberFormats.counted(days, "day") + " matches");
         } else {
             trends.forEach(trend -> new TrendReport(trend, shown).print(session.out()));
         }

@@ -159,7 +159,7 @@ class ShrinkCommandTest {
     void aFolderOfCapsulesIsARegressionSuite() throws IOException {
         Output failing = execute("replay", "--all", folder.toString());
         assertThat(failing.exitCode).isEqualTo(1);
-        assertThat(failing.out).contains("FAILS", "answer-limit: the same run", "1 of 1 capsules fail");
+        assertThat(failing.out).contains("FAILS", "answer-limit: the same run", "1 of 1 capsule fails");
 
         Path mended = folder.resolve("mended");
         Files.createDirectory(mended);

@@ -98,7 +98,7 @@ class BaselineCommandTest {
         assertThat(same.exitCode).isZero();
         assertThat(same.out)
                 .containsPattern("quick-echo +unchanged")
-                .contains("1 of 1 cases have unchanged fingerprints; no case is worse");
+                .contains("1 of 1 case has unchanged fingerprints; no case is worse");
         // as if the default network had become slower, in the stored copy that runs without the suite
         Files.delete(Path.of(suite));
         String text = Files.readString(file);
@@ -220,7 +220,7 @@ class BaselineCommandTest {
 
         assertThat(file).content().contains("initial-cluster-token").doesNotContain("hunter2");
         assertThat(execute("baseline", "compare", file.toString()).out)
-                .contains("1 of 1 cases have unchanged")
+                .contains("1 of 1 case has unchanged")
                 .doesNotContain("is now");
     }
 
@@ -235,7 +235,7 @@ class BaselineCommandTest {
         Output saved = execute("baseline", "save", "before", "--suite", suite, "--seeds", "1..2");
         assertThat(saved.err).isEmpty();
         assertThat(saved.out).contains("baseline     before\n");
-        assertThat(execute("baseline", "compare", "before").out).contains("1 of 1 cases have unchanged fingerprints");
+        assertThat(execute("baseline", "compare", "before").out).contains("1 of 1 case has unchanged fingerprints");
         assertThat(execute("baseline", "list").out).containsPattern("before +20\\S+ .* 1 +1\\.\\.2");
         JsonNode list = LockstepMapper.json().readTree(execute("baseline", "list", "--json").out);
         assertThat(list.get("baselines").get(0).get("name").textValue()).isEqualTo("before");

@@ -148,7 +148,7 @@ class SweepQuestionsTest {
         assertThat(output.exitCode).isZero();
         JsonNode report = LockstepMapper.json().readTree(output.out);
         assertThat(report.get("complete").booleanValue()).isTrue();
-        assertThat(report.get("until").get(0).textValue()).endsWith("reached in 0 of 1 cells");
+        assertThat(report.get("until").get(0).textValue()).endsWith("reached in 0 of 1 cell");
         assertThat(report.get("until").get(1).textValue()).startsWith("not reached in cell 0 with 31 seeds: ±");
     }
 

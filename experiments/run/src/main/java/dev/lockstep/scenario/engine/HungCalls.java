@@ -3,6 +3,7 @@ package dev.lockstep.scenario.engine;
 import dev.lockstep.check.FailedCode;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.check.Undecided;
+import dev.lockstep.data.NumberFormats;
 import dev.lockstep.hosting.WaitingThread;
 import dev.lockstep.measure.Watchdog;
 import dev.lockstep.protocol.Cluster;
@@ -79,7 +80,9 @@ final class HungCalls {
                 .filter(stacks -> !stacks.isEmpty())
                 .toList();
         String shown = String.join("", nodes.subList(0, Math.min(nodes.size(), MAX_NODES)));
-        String omitted = nodes.size() > MAX_NODES ? "\n  ... and " + (nodes.size() - MAX_NODES) + " more nodes" : "";
+        String omitted = nodes.size() > MAX_NODES
+                ? "\n  ... and " + NumberFormats.counted(nodes.size() - MAX_NODES, "more node")
+                : "";
         return nodes.isEmpty() ? violation : violation.withDetail(violation.detail() + shown + omitted);
     }
 
@@ -108,7 +111,7 @@ final class HungCalls {
         }
         int omitted = seen.size() - MAX_THREADS_PER_NODE;
         return omitted > 0
-                ? text + "\n  ... and " + omitted + " more stacks on " + cluster.nameOf(node)
+                ? text + "\n  ... and " + NumberFormats.counted(omitted, "more stack") + " on " + cluster.nameOf(node)
                 : text.toString();
     }
 

@@ -1,6 +1,7 @@
 package dev.lockstep.scenario.syntax;
 
 import dev.lockstep.data.IdRange;
+import dev.lockstep.data.NumberFormats;
 import dev.lockstep.fault.MachineTargets;
 import dev.lockstep.fault.NodeSet;
 import dev.lockstep.fault.NodeTarget;
@@ -136,7 +137,7 @@ final class SetSelection {
         } else if (count > free.size()) {
             throw invalid(
                     item,
-                    "must be a count or share of at most " + free.size() + " nodes"
+                    "must be a count or share of at most " + NumberFormats.counted(free.size(), "node")
                             + (free.size() < item.pool.size()
                                     ? ", which the fault leaves of " + item.pool.size()
                                     : ""));
