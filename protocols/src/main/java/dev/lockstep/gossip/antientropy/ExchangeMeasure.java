@@ -2,6 +2,7 @@ package dev.lockstep.gossip.antientropy;
 
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Measure;
+import java.util.List;
 
 /** Counts exchanges and the useful and obsolete entries that they transferred. */
 final class ExchangeMeasure implements Measure {
@@ -11,6 +12,16 @@ final class ExchangeMeasure implements Measure {
     private long writes;
     private long received;
     private long obsolete;
+
+    @Override
+    public List<Class<? extends ProtocolEvent>> interests() {
+        return List.of(
+                AntiEntropyEvent.Stored.class,
+                AntiEntropyEvent.ExchangeBegun.class,
+                AntiEntropyEvent.FoundEqual.class,
+                AntiEntropyEvent.Obsolete.class,
+                LogEvent.Recovered.class);
+    }
 
     @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {

@@ -30,7 +30,7 @@ final class NewestValues implements Agreement {
 
     NewestValues(Cluster cluster) {
         replicas = cluster.replicas();
-        values = new ReplicaVersions(cluster, new KeyNumbers());
+        values = ReplicaVersions.of(cluster, new KeyNumbers());
     }
 
     @Override

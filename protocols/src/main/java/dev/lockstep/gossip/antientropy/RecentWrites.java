@@ -20,7 +20,9 @@ final class RecentWrites {
     private static final int NOT_PACKED = -1;
     private static final byte[] EMPTY = {};
 
-    private Version newest;
+    // the newest version, whose object would cost a cache miss
+    private long newestNanos;
+    private int newestNode;
     private @Nullable Value newestValue;
 
     /** The older writes, latest first. Each has its version, the value's size, the length of its text, and that text. */
@@ -31,7 +33,8 @@ final class RecentWrites {
 
     /** Records the first write of a key. The value is null if it is unknown. */
     RecentWrites(Version version, @Nullable Value value) {
-        newest = version;
+        newestNanos = version.timeNanos();
+        newestNode = version.node();
         newestValue = value;
     }
 
@@ -42,8 +45,8 @@ final class RecentWrites {
             retainedBytes = next(retainedBytes);
         }
         older = ByteBuffer.allocate(HEADER_BYTES + (text == null ? 0 : text.length) + retainedBytes)
-                .putLong(newest.timeNanos())
-                .putInt(newest.node())
+                .putLong(newestNanos)
+                .putInt(newestNode)
                 .putInt(newestValue == null ? 0 : newestValue.sizeBytes())
                 .put((byte) (text == null ? NOT_PACKED : text.length))
                 .put(text == null ? EMPTY : text)
@@ -56,14 +59,15 @@ final class RecentWrites {
             System.arraycopy(unpacked, 0, unpacked, 1, unpacked.length - 1);
             unpacked[0] = text == null ? newestValue : null;
         }
-        newest = version;
+        newestNanos = version.timeNanos();
+        newestNode = version.node();
         newestValue = value;
     }
 
     /** Returns the value of the latest write with this version, or null if that is unknown or forgotten. */
     @Nullable
     Value valueOf(Version version) {
-        if (newest.equals(version)) {
+        if (newestNanos == version.timeNanos() && newestNode == version.node()) {
             return newestValue;
         }
         ByteBuffer in = ByteBuffer.wrap(older);

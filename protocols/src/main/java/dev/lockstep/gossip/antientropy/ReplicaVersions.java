@@ -1,163 +1,51 @@
 package dev.lockstep.gossip.antientropy;
 
 import dev.lockstep.protocol.Cluster;
-import java.util.Arrays;
-import java.util.BitSet;
-import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An observer's record of the version of each key on each replica. Replicas mostly agree, so each version that some replica
- * holds has one row, and a replica has one bit per row. The rows of a key form a linked list, the latest first. They are stored
- * in parallel arrays, which are small enough to stay in the processor's cache.
- */
-final class ReplicaVersions {
+/** An observer's record of the version of each key on each replica. Keys are given by name or by their {@link KeyNumbers number}. */
+abstract sealed class ReplicaVersions permits VersionMatrix, VersionRows {
 
-    /** The row that ends each list. Its version is null. */
-    private static final int NONE = 0;
+    /** Up to this size, a matrix takes about as much memory as rows, and is faster. */
+    private static final int MAX_MATRIX_REPLICAS = 9;
 
     private final KeyNumbers keys;
-    private final BitSet[] rowsByReplica;
-    private int[] firstRowByKey = {};
 
-    private @Nullable Version[] versions = new Version[1];
-    private int[] holderCounts = new int[1];
-    private int[] nextRows = new int[1];
-    private int firstFreeRow = NONE;
-
-    ReplicaVersions(Cluster cluster, KeyNumbers keys) {
+    ReplicaVersions(KeyNumbers keys) {
         this.keys = keys;
-        rowsByReplica = new BitSet[cluster.replicas()];
-        Arrays.setAll(rowsByReplica, replica -> new BitSet());
+    }
+
+    static ReplicaVersions of(Cluster cluster, KeyNumbers keys) {
+        return cluster.replicas() <= MAX_MATRIX_REPLICAS
+                ? new VersionMatrix(cluster, keys)
+                : new VersionRows(cluster, keys);
     }
 
     /** Sets a version, or removes it if {@code version} is null, and returns the previous one. */
-    @Nullable
-    Version put(int replica, String key, @Nullable Version version) {
-        int number = keys.number(key);
-        Version previous = remove(replica, number);
-        if (version != null) {
-            int row = rowOf(number, version);
-            holderCounts[row]++;
-            rowsByReplica[replica].set(row);
-        }
-        return previous;
+    final @Nullable Version put(int replica, String key, @Nullable Version version) {
+        return put(replica, keys.number(key), version);
     }
 
-    @Nullable
-    Version get(int replica, String key) {
+    abstract @Nullable Version put(int replica, int key, @Nullable Version version);
+
+    final @Nullable Version get(int replica, String key) {
         return get(replica, keys.find(key));
     }
 
-    @Nullable
-    Version get(int replica, int key) {
-        return versions[heldRow(replica, key)];
-    }
+    abstract @Nullable Version get(int replica, int key);
 
     /** Removes all versions of a replica. Does nothing for a client. */
-    void clear(int node) {
-        if (node < rowsByReplica.length) {
-            for (int key = 0; !rowsByReplica[node].isEmpty(); key++) {
-                remove(node, key);
-            }
-        }
-    }
+    abstract void clear(int node);
 
     /** Returns whether any replica has an older version of the key than the given one. */
-    boolean hasOlder(String key, Version than) {
+    final boolean hasOlder(String key, Version than) {
         return holders(keys.find(key), held -> held.compareTo(than) < 0) > 0;
     }
 
-    /** Returns the number of replicas that have a matching version of the key with this number. */
-    int holders(int key, Predicate<Version> matches) {
-        int holders = 0;
-        for (int row = firstRow(key); row != NONE; row = nextRows[row]) {
-            holders += matches.test(Objects.requireNonNull(versions[row])) ? holderCounts[row] : 0;
-        }
-        return holders;
-    }
+    /** Returns the number of replicas that have a matching version of a key. */
+    abstract int holders(int key, Predicate<Version> matches);
 
-    /** Returns the newest version that any replica has of the key with this number. */
-    @Nullable
-    Version newest(int key) {
-        Version newest = null;
-        for (int row = firstRow(key); row != NONE; row = nextRows[row]) {
-            Version held = Objects.requireNonNull(versions[row]);
-            newest = newest == null || held.compareTo(newest) > 0 ? held : newest;
-        }
-        return newest;
-    }
-
-    private int firstRow(int key) {
-        return key == KeyNumbers.ABSENT || key >= firstRowByKey.length ? NONE : firstRowByKey[key];
-    }
-
-    private int heldRow(int replica, int key) {
-        int row = firstRow(key);
-        while (row != NONE && !rowsByReplica[replica].get(row)) {
-            row = nextRows[row];
-        }
-        return row;
-    }
-
-    private @Nullable Version remove(int replica, int key) {
-        int row = heldRow(replica, key);
-        Version version = versions[row];
-        if (row != NONE) {
-            rowsByReplica[replica].clear(row);
-            if (--holderCounts[row] == 0) {
-                freeRow(key, row);
-            }
-        }
-        return version;
-    }
-
-    private int rowOf(int key, Version version) {
-        for (int row = firstRow(key); row != NONE; row = nextRows[row]) {
-            if (Objects.equals(version, versions[row])) {
-                return row;
-            }
-        }
-        return addRow(key, version);
-    }
-
-    private int addRow(int key, Version version) {
-        if (key >= firstRowByKey.length) {
-            firstRowByKey = Arrays.copyOf(firstRowByKey, 2 * key + 1);
-        }
-        if (firstFreeRow == NONE) {
-            grow();
-        }
-        int row = firstFreeRow;
-        firstFreeRow = nextRows[row];
-        versions[row] = version;
-        nextRows[row] = firstRowByKey[key];
-        firstRowByKey[key] = row;
-        return row;
-    }
-
-    private void freeRow(int key, int row) {
-        int before = firstRowByKey[key];
-        if (before == row) {
-            firstRowByKey[key] = nextRows[row];
-        } else {
-            while (nextRows[before] != row) {
-                before = nextRows[before];
-            }
-            nextRows[before] = nextRows[row];
-        }
-        nextRows[row] = firstFreeRow;
-        firstFreeRow = row;
-    }
-
-    private void grow() {
-        firstFreeRow = versions.length;
-        versions = Arrays.copyOf(versions, 2 * versions.length);
-        holderCounts = Arrays.copyOf(holderCounts, versions.length);
-        nextRows = Arrays.copyOf(nextRows, versions.length);
-        for (int row = firstFreeRow; row < versions.length - 1; row++) {
-            nextRows[row] = row + 1;
-        }
-    }
+    /** Returns the newest version that any replica has of a key. */
+    abstract @Nullable Version newest(int key);
 }

@@ -16,6 +16,7 @@ final class StoredVersions {
     private long changes;
 
     private static final class Data {
+        final KeyNumbers keys = new KeyNumbers();
         final ReplicaVersions versions;
         final ReplicaVersions certificates;
         long changes;
@@ -26,9 +27,8 @@ final class StoredVersions {
         boolean replacedCertificate;
 
         Data(Cluster cluster) {
-            KeyNumbers keys = new KeyNumbers();
-            versions = new ReplicaVersions(cluster, keys);
-            certificates = new ReplicaVersions(cluster, keys);
+            versions = ReplicaVersions.of(cluster, keys);
+            certificates = ReplicaVersions.of(cluster, keys);
         }
     }
 
@@ -76,6 +76,11 @@ final class StoredVersions {
     Version ofValue(int replica, String key) {
         requireCurrent(changes);
         return data.certificates.get(replica, key) == null ? data.versions.get(replica, key) : null;
+    }
+
+    /** Returns the number of a key for which this view has recorded an update. Numbers begin at 0 and do not change. */
+    int numberOf(String key) {
+        return data.keys.find(key);
     }
 
     private boolean isFirstToReport() {

@@ -48,7 +48,11 @@ final class WriteSpreadMeasure implements SpreadMeasure {
     /** For each key, the first replica that lacks its oldest pending write, or 0 if there is no such write. */
     private int[] watchedByKey = {};
 
+    private final RoundedAges finished = new RoundedAges();
+
+    /** The other writes that have ended: censored ones, and those whose events were out of order on real threads. */
     private final SpreadTimes times = new SpreadTimes();
+
     private LongPredicate window = startNanos -> true;
     private int unfinished;
     private long writesSinceSample;
@@ -76,7 +80,7 @@ final class WriteSpreadMeasure implements SpreadMeasure {
         this.cluster = cluster;
         this.numbers = numbers;
         this.values = values;
-        this.deletions = new ReplicaVersions(cluster, numbers);
+        this.deletions = ReplicaVersions.of(cluster, numbers);
         this.starts = new long[cluster.replicas()];
         Arrays.fill(starts, DOWN);
     }
@@ -89,6 +93,11 @@ final class WriteSpreadMeasure implements SpreadMeasure {
     @Override
     public void useRevision(int revision) {
         times.useRevision(revision);
+    }
+
+    @Override
+    public List<Class<? extends ProtocolEvent>> interests() {
+        return List.of(AntiEntropyEvent.Stored.class, NodeLifecycle.class);
     }
 
     @Override
@@ -159,7 +168,12 @@ final class WriteSpreadMeasure implements SpreadMeasure {
                 }
             }
             watchedByKey[number] = 0;
-            times.add(SpreadTimes.rounded(timeNanos - write.startNanos), isStored, write.weight);
+            long ageNanos = timeNanos - write.startNanos;
+            if (isStored && ageNanos >= 0) {
+                finished.add(ageNanos, write.weight);
+            } else {
+                times.add(SpreadTimes.rounded(ageNanos), isStored, write.weight);
+            }
             key.pending.remove(write.version);
             key.untrack(write.version);
             unfinished--;
@@ -185,6 +199,7 @@ final class WriteSpreadMeasure implements SpreadMeasure {
 
     private SpreadTimes timesAt(long endNanos) {
         SpreadTimes all = times.copy();
+        finished.addTo(all);
         for (Key key : keys) {
             key.pending
                     .values()

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import dev.lockstep.measure.LatencyHistogram;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.InitialRecords;
 import dev.lockstep.protocol.KeyValueOperation;
@@ -11,8 +12,13 @@ import dev.lockstep.protocol.KeyValueOperation.Get;
 import dev.lockstep.protocol.KeyValueOperation.Put;
 import dev.lockstep.protocol.Outcome;
 import dev.lockstep.protocol.Value;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
 import java.util.TreeMap;
+import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
 
 class StaleReadsTest {
@@ -103,6 +109,77 @@ class StaleReadsTest {
         end(new ClientEvent.Succeeded(invoke(new KeyValueOperation.Append("k", Value.of("a")), 0), Outcome.DONE), 1);
         get(null, 2, 3);
         assertThat(metrics()).isEmpty();
+    }
+
+    @Test
+    void agreesWithTheDefinitionWhileWritesOfFewValuesOverlap() {
+        Random random = new Random(1);
+        List<Write> writes = new ArrayList<>();
+        List<Write> pending = new ArrayList<>();
+        for (String key : List.of("k", "l")) {
+            writes.add(new Write(-1, key, null, -2));
+            writes.get(writes.size() - 1).acknowledgedMillis = -1;
+        }
+        Histogram expected = new Histogram(3);
+        for (int step = 0; step < 5_000; step++) {
+            long millis = step / 2;
+            String key = random.nextBoolean() ? "k" : "l";
+            if (random.nextBoolean()) {
+                Write source = writes.get(random.nextInt(writes.size()));
+                if (source.acknowledgedMillis != Long.MAX_VALUE) {
+                    long read = invoke(new Get(source.key), millis);
+                    end(new ClientEvent.Succeeded(read, new Outcome(true, source.value)), millis);
+                    long sinceMillis = writes.stream()
+                            .filter(write -> write.key.equals(source.key) && Objects.equals(write.value, source.value))
+                            .mapToLong(write -> write.supersededMillis)
+                            .max()
+                            .orElseThrow();
+                    if (sinceMillis < millis) {
+                        expected.recordValue((millis - sinceMillis) * 1_000_000);
+                    }
+                }
+            } else if (random.nextInt(6) >= pending.size()) {
+                Value value = random.nextInt(10) == 0 ? null : Value.of("v" + random.nextInt(8));
+                long id = invoke(value == null ? new KeyValueOperation.Delete(key) : new Put(key, value), millis);
+                pending.add(new Write(id, key, value, millis));
+                writes.add(pending.get(pending.size() - 1));
+            } else {
+                complete(pending.remove(random.nextInt(pending.size())), random.nextInt(5) > 0, writes, millis);
+            }
+        }
+        assertThat(expected.getTotalCount()).isGreaterThan(500);
+        assertThat(measure.staleness()).isEqualTo(LatencyHistogram.of(expected));
+    }
+
+    private static final class Write {
+        final long id;
+        final String key;
+        final Value value;
+        final long invokedMillis;
+        long acknowledgedMillis = Long.MAX_VALUE;
+        long supersededMillis = Long.MAX_VALUE;
+
+        Write(long id, String key, Value value, long invokedMillis) {
+            this.id = id;
+            this.key = key;
+            this.value = value;
+            this.invokedMillis = invokedMillis;
+        }
+    }
+
+    private void complete(Write write, boolean succeeds, List<Write> writes, long millis) {
+        if (!succeeds) {
+            end(new ClientEvent.Failed(write.id, "rejected"), millis);
+            writes.remove(write);
+            return;
+        }
+        end(new ClientEvent.Succeeded(write.id, Outcome.DONE), millis);
+        write.acknowledgedMillis = millis;
+        for (Write earlier : writes) {
+            if (earlier.key.equals(write.key) && earlier.acknowledgedMillis < write.invokedMillis) {
+                earlier.supersededMillis = Math.min(earlier.supersededMillis, millis);
+            }
+        }
     }
 
     private void put(String value, long fromMillis, long toMillis) {
