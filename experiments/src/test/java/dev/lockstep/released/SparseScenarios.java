@@ -10,7 +10,7 @@ import java.util.SplittableRandom;
  * Generates scenario files as users write them, with most fields omitted. It does not use the code under test to validate them,
  * because that would hide a file that a release accepted and this code rejects.
  */
-final class SparseScenarios {
+public final class SparseScenarios {
     private static final JsonNode FRAGMENTS =
             LockstepMapper.yaml().readTree(TextFiles.read("fragments", "src/test/resources/released/fragments.yaml"));
     private static final String VARIANTS = "oneOf";
@@ -19,7 +19,7 @@ final class SparseScenarios {
 
     private SparseScenarios() {}
 
-    static ObjectNode generate(long seed) {
+    public static ObjectNode generate(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         ObjectNode system = pick(FRAGMENTS.path("systems"), random);
         JsonNode variants = system.remove(VARIANTS);

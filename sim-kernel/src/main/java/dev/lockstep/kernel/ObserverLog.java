@@ -46,10 +46,15 @@ final class ObserverLog {
         events[size++] = event;
     }
 
+    int size() {
+        return size;
+    }
+
     /** Delivers all events in the order in which they were added, and empties the log. */
-    void deliver(Audiences audiences) {
+    void deliver(DeferredObservers observers) {
         for (int from = 0; from < size; from += BATCH) {
-            deliver(from, Math.min(size, from + BATCH), audiences);
+            observers.countBatch();
+            deliver(from, Math.min(size, from + BATCH), observers.audiences);
         }
         clear();
     }
@@ -86,7 +91,7 @@ final class ObserverLog {
     }
 
     /** Delivers the events of sorted logs by time, then by log, then in the order in which they were added. */
-    static void deliverMerged(ObserverLog[] logs, Audiences audiences) {
+    static void deliverMerged(ObserverLog[] logs, DeferredObservers observers) {
         Tournament earliest = new Tournament(logs.length);
         earliest.reset(log -> logs[log].nextKey());
         ObserverLog batch = new ObserverLog();
@@ -96,10 +101,10 @@ final class ObserverLog {
             batch.add(log.times[entry], log.nodes[entry], log.events[entry]);
             earliest.update(earliest.winner(), log.nextKey());
             if (batch.size == BATCH) {
-                batch.deliver(audiences);
+                batch.deliver(observers);
             }
         }
-        batch.deliver(audiences);
+        batch.deliver(observers);
         for (ObserverLog log : logs) {
             log.clear();
         }

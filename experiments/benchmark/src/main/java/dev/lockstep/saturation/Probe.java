@@ -61,13 +61,19 @@ record Probe(SweepRun run, double rate, List<String> violated, boolean isPartial
     private static final String OF_REQUESTS =
             "(steadyL|l)atency(Mean|Max|P\\d+)Millis|(succeeded|failed)Share|operationsPerSecond";
 
-    /** Runs the scenario at the given offered load. */
+    /** Runs the scenario at the given offered load, on up to {@code threads} threads. */
     static Probe of(
-            SaturationPlan plan, double rate, Duration length, long seed, Extent extent, ProgressListener progress) {
+            SaturationPlan plan,
+            double rate,
+            Duration length,
+            long seed,
+            Extent extent,
+            int threads,
+            ProgressListener progress) {
         Scenario scenario = plan.at(rate, length);
         Thresholds bounds = plan.thresholds();
         if (extent == Extent.COMPLETE) {
-            return execute(Runner.prepare(scenario, seed), bounds, rate, true, progress);
+            return execute(Runner.prepare(scenario, seed).threads(threads), bounds, rate, true, progress);
         }
         boolean isDetailed = extent == Extent.UNTIL_LOST
                 || !bounds.metrics().stream().allMatch(metric -> metric.matches(OF_REQUESTS));
@@ -83,12 +89,12 @@ record Probe(SweepRun run, double rate, List<String> violated, boolean isPartial
                 seed,
                 isDetailed,
                 source -> budgets.forEach((bound, budget) -> budget.watch(source, () -> lost.add(bound)))));
-        // Unlike polls, the reports of a run on one thread come at the same points on every machine.
-        ProgressListener stopping = run.threads(1).stoppingWhen(() -> !lost.isEmpty())::reached;
+        // Unlike polls, reports come at the same points on every machine and with any number of threads.
+        ProgressListener stopping = run.threads(threads).stoppingWhen(() -> !lost.isEmpty())::reached;
         Probe probe = execute(run, bounds, rate, isDetailed, ProgressListener.both(progress, stopping));
         if (!lost.isEmpty() && probe.run.capsule() != null) {
             // a capsule replays a run that nothing stops
-            return of(plan, rate, length, seed, Extent.COMPLETE, progress);
+            return of(plan, rate, length, seed, Extent.COMPLETE, threads, progress);
         }
         // the metrics of a stopped run do not show which bounds the whole run violates
         return probe.run.isStopped() ? new Probe(probe.run, rate, List.copyOf(lost), true, false) : probe;

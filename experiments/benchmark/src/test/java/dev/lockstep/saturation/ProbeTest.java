@@ -35,11 +35,11 @@ class ProbeTest {
     }
 
     private static Probe partial(SaturationPlan plan, double rate) {
-        return Probe.of(plan, rate, plan.scenario().duration(), 1, Probe.Extent.PARTIAL, ProgressListener.NONE);
+        return Probe.of(plan, rate, plan.scenario().duration(), 1, Probe.Extent.PARTIAL, 1, ProgressListener.NONE);
     }
 
     private static Probe complete(SaturationPlan plan, double rate) {
-        return Probe.of(plan, rate, plan.scenario().duration(), 1, Probe.Extent.COMPLETE, ProgressListener.NONE);
+        return Probe.of(plan, rate, plan.scenario().duration(), 1, Probe.Extent.COMPLETE, 1, ProgressListener.NONE);
     }
 
     private static SweepSink sink(RunLog log, SaturationPlan plan, SweepSink recorder) {

@@ -64,7 +64,7 @@ record SavedRun(List<String> trace, List<String> links) {
 
     /** Repeats a run of a failed property. Returns empty if its violation does not recur. */
     static Optional<Capsule> capsule(TriedRun tried, Throwable failure) {
-        Run run = Runner.prepare(tried.scenario(), tried.seed());
+        Run run = Runner.prepare(tried.scenario(), tried.seed()).likelyToFail();
         RunResult result = run.execute(ProgressListener.NONE);
         if (!result.held()) {
             return Optional.of(Capsule.of(run, result));

@@ -44,7 +44,7 @@ public final class Simulations {
                 new ConsoleProgress("run " + scenario.name(), ConsoleProgress.Unit.VIRTUAL_TIME, System.err, false);
         ProgressListener listener = ProgressListener.interruptible(progress.simulating(List.of(scenario), 1));
         ExploredTry.Finished run = new ExploredTry.Finished(
-                scenario, Runner.prepare(scenario, seed).execute(listener));
+                scenario, Runner.prepare(scenario, seed).likelyToFail().execute(listener));
         RunningProperty property = RunningProperty.current();
         if (property == null) {
             PropertyChecks.concludeAlone(scenario, run.result());

@@ -362,7 +362,7 @@ public record Capsule(
      */
     public Replay replay(ProgressListener progress) {
         requireCompatibleJdk();
-        Run run = Runner.prepare(resolvedScenario(), seed);
+        Run run = Runner.prepare(resolvedScenario(), seed).likelyToFail();
         RunResult result = run.execute(progress);
         return Replay.compare(this, result, run.checkpoints());
     }

@@ -56,8 +56,8 @@ final class CallbackWatchdog implements AutoCloseable {
         /** Returns the call that a thread is executing, or null. */
         SimulationHooks.@Nullable Running runningOn(Thread thread);
 
-        /** Returns the name of the class that makes the calls. */
-        String callerClass();
+        /** Returns the name of the class that makes a call. */
+        String callerClass(SimulationHooks.Running call);
 
         /**
          * Makes the run fail once the call returns or throws, and returns the violation.
@@ -284,18 +284,18 @@ final class CallbackWatchdog implements AutoCloseable {
 
     private InvariantViolation failRun(SimulationHooks.Running call, List<StackTraceElement> frames) {
         int caller = 0;
-        while (caller < frames.size() - 1 && !isCallback(frames.get(caller + 1))) {
+        while (caller < frames.size() - 1 && !isCaller(call, frames.get(caller + 1))) {
             caller++;
         }
-        while (caller < frames.size() - 1 && isCallback(frames.get(caller + 1))) {
+        while (caller < frames.size() - 1 && isCaller(call, frames.get(caller + 1))) {
             caller++;
         }
         return callbacks.abort(
                 call, frames.get(caller).getMethodName(), Lists.reverse(frames.subList(caller + 1, frames.size())));
     }
 
-    private boolean isCallback(StackTraceElement frame) {
-        return frame.getClassName().equals(callbacks.callerClass());
+    private boolean isCaller(SimulationHooks.Running call, StackTraceElement frame) {
+        return frame.getClassName().equals(callbacks.callerClass(call));
     }
 
     private static List<StackTraceElement> outermostFirst(StackTraceElement[] frames) {

@@ -116,7 +116,7 @@ final class ControlLoop implements HostAction {
         }
 
         @Override
-        public String callerClass() {
+        public String callerClass(SimulationHooks.Running call) {
             return Call.class.getName();
         }
 

@@ -8,7 +8,7 @@ import dev.lockstep.protocol.Cluster;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The callbacks of a simulation's nodes, as the watchdog sees them. */
+/** The callbacks of a simulation's nodes and deferred observers, as the watchdog sees them. */
 record NodeCallbacks(Simulation simulation, Cluster cluster) implements CallbackWatchdog.Callbacks {
 
     @Override
@@ -17,8 +17,8 @@ record NodeCallbacks(Simulation simulation, Cluster cluster) implements Callback
     }
 
     @Override
-    public String callerClass() {
-        return SimulationHooks.CALLBACK_CLASS;
+    public String callerClass(SimulationHooks.Running call) {
+        return call.node() < 0 ? SimulationHooks.DELIVERY_CLASS : SimulationHooks.CALLBACK_CLASS;
     }
 
     @Override
@@ -28,8 +28,9 @@ record NodeCallbacks(Simulation simulation, Cluster cluster) implements Callback
             case "handleTimer" -> "handling a timer";
             default -> "starting";
         };
-        InvariantViolation violation =
-                FailedCode.ofBusyNode(call.node(), cluster.nameOf(call.node()), activity, frames);
+        InvariantViolation violation = call.node() < 0
+                ? new InvariantViolation(FailedCode.OBSERVER, "a check or metric " + FailedCode.describeHang(frames))
+                : FailedCode.ofBusyNode(call.node(), cluster.nameOf(call.node()), activity, frames);
         simulation.hooks().abort(violation);
         return violation;
     }

@@ -1,6 +1,7 @@
 package dev.lockstep.scenario.engine;
 
 import dev.lockstep.check.Undecided;
+import dev.lockstep.control.ControllerConfig;
 import dev.lockstep.execution.CompilerDirectives;
 import dev.lockstep.execution.OrderedExecutor;
 import dev.lockstep.kernel.RunAhead;
@@ -36,6 +37,9 @@ final class RunDriver {
     /** Shorter runs gain nothing from threads, and would pay for the repetition of a failure. */
     private static final long LONG_RUN_EVENTS = 1 << 18;
 
+    /** A single cluster begins to look for a spare core earlier, because that takes a while. */
+    private static final long LONG_CLUSTER_EVENTS = 1 << 16;
+
     /** A round is worth a second thread only if it has at least {@code LONG_RUN_EVENTS} divided by this many events. */
     private static final int ROUNDS_OF_LONG_RUN = 64;
 
@@ -46,7 +50,7 @@ final class RunDriver {
     private @Nullable WiredSimulation wired;
 
     private int threads = OrderedExecutor.isWorker() ? 1 : Runtime.getRuntime().availableProcessors();
-    private boolean areThreadsRequested;
+    private boolean isLikelyToFail;
     private long longRunEvents = LONG_RUN_EVENTS;
     private double otherCpuSeconds;
 
@@ -54,8 +58,10 @@ final class RunDriver {
     private volatile @Nullable Thread executing;
     private @Nullable RunAhead ahead;
 
-    private int slice = 1;
-    private long targetNanos;
+    private int slice;
+
+    /** During a repetition, the number of slices that the first attempt has reported; otherwise 0. */
+    private int reportedSlices;
 
     /** During a repetition, the time up to which the first attempt had no failure; otherwise 0. */
     private long verifiedNanos;
@@ -70,9 +76,19 @@ final class RunDriver {
         this.factory = factory;
         this.wired = factory.get();
         this.scenario = wired.components().scenario();
-        this.whyInOrder = wired.leaks() != null
-                ? "checks.leaks samples all nodes together"
-                : wired.partitions().obstacle().or(wired.delivery()::obstacle).orElse(null);
+        this.whyInOrder = obstacle(wired).orElse(null);
+    }
+
+    private static Optional<String> obstacle(WiredSimulation wired) {
+        if (wired.leaks() != null) {
+            return Optional.of("checks.leaks samples all nodes together");
+        }
+        List<ControllerConfig> controllers = wired.components().scenario().controllers();
+        if (controllers != null && controllers.stream().anyMatch(ControllerConfig.Custom.class::isInstance)) {
+            // it may have state or side effects, so a repetition must not call it again
+            return Optional.of("it has a custom controller");
+        }
+        return wired.partitions().obstacle().or(wired.delivery()::obstacle);
     }
 
     Scenario scenario() {
@@ -103,7 +119,11 @@ final class RunDriver {
 
     void threads(int count) {
         threads = count;
-        areThreadsRequested = count > 1;
+    }
+
+    /** Keeps a single cluster on one thread, which is faster than repeating it after a failure. */
+    void likelyToFail() {
+        isLikelyToFail = true;
     }
 
     /**
@@ -133,6 +153,7 @@ final class RunDriver {
             whyInOrder = reason;
         }
         if (Thread.currentThread().equals(executing)) {
+            verifiedNanos = 0;
             settle();
         }
     }
@@ -147,28 +168,14 @@ final class RunDriver {
         Simulation simulation = wired().simulation();
         long endNanos = scenario.duration().toNanos();
         RunWorkers workers = new RunWorkers(threads, longRunEvents / ROUNDS_OF_LONG_RUN, supervisor);
+        SpareCore spareCore = SpareCore.ofJvm(workers::cpuSeconds);
         executing = Thread.currentThread();
         try (workers) {
-            if (verifiedNanos > 0) {
-                ahead = simulation.hooks().runAhead(workers);
-                while (ahead != null && !advanceTowards(verifiedNanos)) {
-                    progress.poll();
-                }
-            }
-            for (; slice <= SLICES; slice++) {
-                // use the same slices with or without a listener, so that listening does not change the run
-                targetNanos = Math.max(targetNanos, slice == SLICES ? endNanos : endNanos / SLICES * slice);
-                while (!advanceTowardsTarget(workers)) {
-                    progress.pollAt(simulation.nowNanos(), endNanos, simulation.events());
-                    catchUpChecker(progress);
-                }
-                catchUpChecker(progress);
-                if (ahead == null) {
-                    // while running ahead, operations are delivered late
-                    windows.advanceTo(simulation.nowNanos());
-                }
-                wired().sample();
-                progress.reached(simulation.nowNanos(), endNanos, simulation.events());
+            for (slice = 1; slice <= SLICES; slice++) {
+                runSlice(
+                        slice > reportedSlices ? progress : ProgressListener.polling(progress::poll),
+                        workers,
+                        spareCore);
                 if (simulation.stopReason() == StopReason.STOPPED) {
                     break;
                 }
@@ -192,22 +199,39 @@ final class RunDriver {
         }
     }
 
+    private void runSlice(ProgressListener progress, RunWorkers workers, SpareCore spareCore) {
+        Simulation simulation = wired().simulation();
+        long endNanos = scenario.duration().toNanos();
+        while (!advanceInSlice(workers, spareCore)) {
+            progress.pollAt(simulation.nowNanos(), endNanos, simulation.events());
+            catchUpChecker(progress);
+        }
+        catchUpChecker(progress);
+        if (ahead == null || !ahead.needsSettling()) {
+            // otherwise some operations have not been delivered yet
+            windows.advanceTo(simulation.nowNanos());
+        }
+        wired().sample();
+        progress.reached(simulation.nowNanos(), endNanos, simulation.events());
+    }
+
     private void catchUpChecker(ProgressListener progress) {
         wired().components().streamedCheck().ifPresent(check -> check.catchUpIfNeeded(progress::poll));
     }
 
-    /** Does a bounded amount of work, and returns whether the target was reached. */
-    private boolean advanceTowardsTarget(RunWorkers workers) {
+    /** Does a bounded amount of work, and returns whether the end of the slice was reached. */
+    private boolean advanceInSlice(RunWorkers workers, SpareCore spareCore) {
         Simulation simulation = wired().simulation();
-        CompilerDirectives.ofJvm()
-                .installIfLong(
-                        simulation.events(),
-                        simulation.nowNanos(),
-                        scenario.duration().toNanos());
+        long endNanos = scenario.duration().toNanos();
+        // The slices are the same with or without a listener, so that listening does not change the run. A window of
+        // partitions may already have passed the end of this one.
+        long targetNanos = Math.max(simulation.nowNanos(), slice == SLICES ? endNanos : endNanos / SLICES * slice);
+        CompilerDirectives.ofJvm().installIfLong(simulation.events(), simulation.nowNanos(), endNanos);
         if (whyInOrder == null && ahead == null && simulation.hooks().hasExitActions()) {
             whyInOrder = "its nodes host threads";
         }
-        if (whyInOrder != null || simulation.events() < longRunEvents || !benefitsFromRunningAhead(workers)) {
+        boolean isVerified = simulation.nowNanos() < verifiedNanos;
+        if ((whyInOrder != null && !isVerified) || !benefitsFromRunningAhead(spareCore)) {
             settle();
             return advanceTowards(targetNanos);
         }
@@ -218,8 +242,9 @@ final class RunDriver {
             }
             ahead = simulation.hooks().runAhead(workers);
         }
-        targetNanos = Math.min(ahead.aligned(targetNanos), scenario.duration().toNanos());
-        return advanceTowards(targetNanos);
+        long untilNanos = Math.min(ahead.aligned(targetNanos), isVerified ? verifiedNanos : endNanos);
+        boolean isReached = advanceTowards(untilNanos);
+        return isReached && (untilNanos >= targetNanos || simulation.stopReason() != null);
     }
 
     /** Pauses wherever the measurement window or a recorder needs a sample, and returns whether the time was reached. */
@@ -262,14 +287,16 @@ final class RunDriver {
 
     /**
      * Returns whether running ahead is worthwhile. Partitions benefit even on one thread, because each stays in the CPU
-     * cache for a whole window. A single cluster spends CPU time on moving its events to another core, so it defers its
-     * observers only on request.
+     * cache for a whole window. A single cluster defers its observers while a core is free for them.
      */
-    private boolean benefitsFromRunningAhead(RunWorkers workers) {
-        return wired().partitions().isPartitioned()
-                || (areThreadsRequested
-                        && wired().delivery().isAllowedByProtocol()
-                        && (longRunEvents == 0 || workers.hasSpareCore()));
+    private boolean benefitsFromRunningAhead(SpareCore spareCore) {
+        long events = wired().simulation().events();
+        if (wired().partitions().isPartitioned()) {
+            return events >= longRunEvents;
+        }
+        return !isLikelyToFail
+                && wired().delivery().isAllowedByProtocol()
+                && (longRunEvents == 0 || (threads > 1 && events >= LONG_CLUSTER_EVENTS && spareCore.shouldUse()));
     }
 
     /**
@@ -296,8 +323,9 @@ final class RunDriver {
 
     /** Builds the run again after it was aborted. */
     void rewind(RunAhead.Aborted aborted) {
-        boolean isFirst = verifiedNanos == 0;
-        verifiedNanos = isFirst ? Objects.requireNonNull(ahead).verifiedNanos() : 0;
+        // a failure before the verified time must not lead to another attempt at running ahead
+        verifiedNanos = whyInOrder == null ? Objects.requireNonNull(ahead).verifiedNanos() : 0;
+        reportedSlices = Math.max(reportedSlices, slice - 1);
         ahead = null;
         close();
         windows.detach();

@@ -1,11 +1,8 @@
 package dev.lockstep.scenario.engine;
 
-import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
-
 import dev.lockstep.execution.OrderedExecutor;
 import dev.lockstep.kernel.RunAhead;
 import dev.lockstep.scenario.StopWatch;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -14,11 +11,15 @@ import org.jspecify.annotations.Nullable;
 
 /** The worker threads of one run. They start when first needed. */
 final class RunWorkers implements RunAhead.Workers, AutoCloseable {
+    /** The observers must catch up at the end of each round, and the listener is polled only then. */
+    private static final double ROUND_SECONDS = 0.05;
+
     private final int count;
     private final long minRoundEvents;
     private final Consumer<Runnable> supervisor;
     private final OrderedExecutor<Double> executor;
-    private final IdleCoreDetector idleCore = new IdleCoreDetector();
+    private final StopWatch clock = StopWatch.start();
+    private double roundEndSeconds;
     private double cpuSeconds;
 
     /**
@@ -43,6 +44,7 @@ final class RunWorkers implements RunAhead.Workers, AutoCloseable {
     @Override
     public @Nullable Throwable run(int threads, List<Runnable> tasks) {
         Round round = new Round(tasks);
+        roundEndSeconds = clock.wallSeconds() + ROUND_SECONDS;
         for (int helper = 1; helper < Math.min(threads, tasks.size()); helper++) {
             executor.submit(() -> {
                 StopWatch watch = StopWatch.start();
@@ -58,13 +60,13 @@ final class RunWorkers implements RunAhead.Workers, AutoCloseable {
     }
 
     @Override
-    public Object currentThread() {
-        return Thread.currentThread();
+    public boolean isRoundOverdue() {
+        return clock.wallSeconds() >= roundEndSeconds;
     }
 
-    /** Returns whether the rest of the process has recently left a core idle. */
-    boolean hasSpareCore() {
-        return idleCore.isFree(cpuSeconds);
+    @Override
+    public Object currentThread() {
+        return Thread.currentThread();
     }
 
     /** Returns the CPU time of the worker threads. */
@@ -95,49 +97,6 @@ final class RunWorkers implements RunAhead.Workers, AutoCloseable {
             } catch (Throwable thrown) {
                 failure.compareAndSet(null, thrown);
             }
-        }
-    }
-
-    /**
-     * Detects whether the process leaves a core idle for a run's observers. On a small machine the JIT compiler
-     * occupies that core for the first seconds, and waiting for observers that have no core is slower than calling them
-     * directly.
-     */
-    private static final class IdleCoreDetector {
-        /** Process CPU time advances in steps of about 10 ms. */
-        private static final double INTERVAL_SECONDS = 0.25;
-
-        private static final double NEEDED_CORES = 0.6;
-
-        private final StopWatch watch = StopWatch.start();
-        private double sampledSeconds;
-        private double othersSeconds = Double.NaN;
-        private boolean isFree;
-
-        /**
-         * Returns whether a core was idle in the last interval. Must be called on the thread that created this object.
-         *
-         * @param workerSeconds the CPU time of the run's worker threads so far
-         */
-        boolean isFree(double workerSeconds) {
-            double elapsedSeconds = watch.wallSeconds() - sampledSeconds;
-            if (elapsedSeconds >= INTERVAL_SECONDS) {
-                double others = processSeconds() - watch.cpuSeconds() - workerSeconds;
-                double busyCores = 1 + (others - othersSeconds) / elapsedSeconds;
-                isFree = Runtime.getRuntime().availableProcessors() - busyCores >= NEEDED_CORES;
-                othersSeconds = others;
-                sampledSeconds += elapsedSeconds;
-            }
-            return isFree;
-        }
-
-        private static double processSeconds() {
-            return ProcessHandle.current()
-                            .info()
-                            .totalCpuDuration()
-                            .orElse(Duration.ZERO)
-                            .toNanos()
-                    / NANOS_PER_SECOND;
         }
     }
 }

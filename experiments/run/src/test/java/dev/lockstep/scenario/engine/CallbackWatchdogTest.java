@@ -51,7 +51,7 @@ class CallbackWatchdogTest {
         }
 
         @Override
-        public String callerClass() {
+        public String callerClass(Running call) {
             return "";
         }
 
