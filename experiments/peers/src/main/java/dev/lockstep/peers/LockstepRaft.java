@@ -1,6 +1,7 @@
 package dev.lockstep.peers;
 
 import dev.lockstep.peers.WriteLoad.Variant;
+import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
@@ -30,7 +31,7 @@ final class LockstepRaft {
     static LongFunction<Work> writes(WriteLoad load) {
         Scenario scenario = scenario(settings(load));
         return seed -> {
-            RunResult result = Runner.run(scenario, seed);
+            RunResult result = runOnOneThread(scenario, seed);
             long acknowledged = result.operations().succeeded();
             require(result, acknowledged >= load.entries(), "only " + acknowledged + " writes were acknowledged");
             require(result, metric(result, "committedEntries") >= acknowledged, "a write has no committed entry");
@@ -43,7 +44,12 @@ final class LockstepRaft {
 
     static LongFunction<Work> busy(int seconds) {
         Scenario scenario = busyScenario(seconds);
-        return seed -> checkedWork(Runner.run(scenario, seed));
+        return seed -> checkedWork(runOnOneThread(scenario, seed));
+    }
+
+    /** The peers use one thread too. */
+    private static RunResult runOnOneThread(Scenario scenario, long seed) {
+        return Runner.prepare(scenario, seed).threads(1).execute(ProgressListener.NONE);
     }
 
     private static Scenario busyScenario(int seconds) {

@@ -21,7 +21,7 @@ public interface ProgressListener {
     void reached(long nowNanos, long endNanos, long events);
 
     /**
-     * Called on the simulation's thread every few thousand events, between reports, so that even a long run can be
+     * Called on the simulation's thread every few thousand events or 50 ms, between reports, so that even a long run can be
      * stopped promptly. The points at which it is called depend on the machine. Throwing a
      * {@link CancellationException} here or in {@link #reached} ends the run without a result.
      */

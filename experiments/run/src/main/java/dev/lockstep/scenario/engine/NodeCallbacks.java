@@ -29,9 +29,17 @@ record NodeCallbacks(Simulation simulation, Cluster cluster) implements Callback
             default -> "starting";
         };
         InvariantViolation violation = call.node() < 0
-                ? new InvariantViolation(FailedCode.OBSERVER, "a check or metric " + FailedCode.describeHang(frames))
+                ? ofBusyObserver(frames)
                 : FailedCode.ofBusyNode(call.node(), cluster.nameOf(call.node()), activity, frames);
         simulation.hooks().abort(violation);
         return violation;
+    }
+
+    /** This is reported only if the observer cannot be stopped. Otherwise the run is repeated on one thread. */
+    private static InvariantViolation ofBusyObserver(List<StackTraceElement> frames) {
+        return new InvariantViolation(
+                FailedCode.OBSERVER,
+                "a check or metric " + FailedCode.describeHang(frames)
+                        + "; it was called late, so only a run with --parallel 1 finds the exact event");
     }
 }

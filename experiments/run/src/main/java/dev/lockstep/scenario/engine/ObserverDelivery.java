@@ -20,6 +20,7 @@ final class ObserverDelivery {
 
     private final boolean isPartitioned;
     private final boolean protocolAllows;
+    private final boolean hasKnownFailures;
     private final Set<Observer> ofProtocol = Sets.newIdentityHashSet();
     private final Set<Observer> readByFaults = Sets.newIdentityHashSet();
     private final List<Observer> builtIn = new ArrayList<>();
@@ -29,6 +30,7 @@ final class ObserverDelivery {
         this.isPartitioned = isPartitioned;
         this.ofCaller = ofCaller;
         protocolAllows = components.scenario().deployment().protocol().allowsDeferredObservers();
+        hasKnownFailures = components.scenario().checks().known() != null;
         readByFaults.addAll(components.roleObservers());
         ofProtocol.addAll(components.roleObservers());
         ofProtocol.addAll(components.measurements().ofProtocol());
@@ -38,9 +40,12 @@ final class ObserverDelivery {
         builtIn.addAll(checks.active());
     }
 
-    /** Returns whether the protocol allows its observers to be deferred. */
-    boolean isAllowedByProtocol() {
-        return protocolAllows;
+    /**
+     * Returns whether a single cluster may defer its observers. With known failures, a late check could excuse a wait by a
+     * crash that came after it.
+     */
+    boolean allowsPipeline() {
+        return protocolAllows && !hasKnownFailures;
     }
 
     /** Returns whether an observer receives its events late, on another thread. */

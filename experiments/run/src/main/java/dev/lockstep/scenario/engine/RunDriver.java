@@ -295,7 +295,7 @@ final class RunDriver {
             return events >= longRunEvents;
         }
         return !isLikelyToFail
-                && wired().delivery().isAllowedByProtocol()
+                && wired().delivery().allowsPipeline()
                 && (longRunEvents == 0 || (threads > 1 && events >= LONG_CLUSTER_EVENTS && spareCore.shouldUse()));
     }
 

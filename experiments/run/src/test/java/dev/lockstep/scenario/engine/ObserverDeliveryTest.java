@@ -93,6 +93,15 @@ class ObserverDeliveryTest {
     }
 
     @Test
+    void aSingleClusterWithKnownFailuresDefersNothing() {
+        String known = "checks: {known: [{name: A, check: leader-completeness, message: lacks entry}]}";
+
+        assertThat(wired("protocol: raft").delivery().allowsPipeline()).isTrue();
+        assertThat(wired("protocol: raft\n" + known).delivery().allowsPipeline())
+                .isFalse();
+    }
+
+    @Test
     void groupsWhoseObserversAreAllPerGroupNeedNoDeclaration() {
         Scenario scenario = Scenario.fromYaml("{protocol: echo, nodes: 4, clients: 2, groups: 2}");
 
