@@ -135,7 +135,7 @@ class HelpTopicsTest {
         "raft,heartbeatInterval,raft.md",
         "undecided,reached no conclusion,checking.md",
         "progress,whether clients waited too long,progress.md",
-        "client-starved,no success for longer than the limit,progress.md",
+        "client-starved,a client has no success at all,progress.md",
         "network.loss,probability,network.md",
         "faults[0].crash.restartAfter,faults.crash.restartAfter,faults.md",
         "linearizability,linearizability,checking.md",

@@ -30,10 +30,10 @@ final class ObserverPipeline implements RunAhead {
             Stream.generate(ObserverLog::new).limit(LOGS).toArray(ObserverLog[]::new);
     private long verifiedNanos;
 
-    // guarded by this
-    private long filled;
-    private long delivered;
-    private boolean isDispatching;
+    // The numbers of logs in the current round: delivered <= filled <= delivered + LOGS.
+    private volatile int filled;
+    private volatile int delivered;
+    private volatile boolean isDispatching;
 
     ObserverPipeline(Simulation simulation, NodeLoop loop, DeferredObservers observers, Workers workers) {
         this.simulation = simulation;
@@ -59,7 +59,9 @@ final class ObserverPipeline implements RunAhead {
             simulation.runUntil(timeNanos);
             return true;
         }
-        beginRound();
+        filled = 0;
+        delivered = 0;
+        isDispatching = true;
         Aborted.throwIfFailed(
                 workers.run(workers.countFor(Long.MAX_VALUE), List.of(() -> dispatch(timeNanos), this::deliver)));
         // more events may be due at this instant
@@ -78,14 +80,15 @@ final class ObserverPipeline implements RunAhead {
     private void dispatch(long untilNanos) {
         try {
             boolean continues = true;
-            for (int index = 0; continues; index = (index + 1) % LOGS) {
-                boolean hasMoreEvents = fill(ring[index], untilNanos);
-                boolean hasFreeLog = passOn();
-                continues = hasMoreEvents && hasFreeLog;
+            for (int index = 0; continues && index - delivered < LOGS; index++) {
+                continues = fill(ring[index % LOGS], untilNanos);
+                filled = index + 1;
+                workers.signal();
             }
         } finally {
             loop.deferTo(null, null);
-            endRound();
+            isDispatching = false;
+            workers.signal();
         }
     }
 
@@ -101,44 +104,16 @@ final class ObserverPipeline implements RunAhead {
     }
 
     private void deliver() {
-        for (int index = 0; awaitLog(); index = (index + 1) % LOGS) {
-            ObserverLog log = ring[index];
+        for (int index = 0; awaitLog(index); index++) {
+            ObserverLog log = ring[index % LOGS];
             observers.receiveOn(workers.currentThread(), () -> log.deliver(observers));
-            countDelivered();
+            delivered = index + 1;
         }
     }
 
-    private synchronized void beginRound() {
-        filled = 0;
-        delivered = 0;
-        isDispatching = true;
-    }
-
-    /** Passes on the log that was being filled, and returns whether the next one is free. */
-    private synchronized boolean passOn() {
-        filled++;
-        notifyAll();
-        return filled - delivered < LOGS;
-    }
-
-    private synchronized void endRound() {
-        isDispatching = false;
-        notifyAll();
-    }
-
-    /** Waits for a log to deliver, and returns false if the round has no more. */
-    private synchronized boolean awaitLog() {
-        while (isDispatching && delivered == filled) {
-            try {
-                wait();
-            } catch (InterruptedException e) {
-                // only the dispatching thread ends a round, and its events must not be lost
-            }
-        }
-        return delivered < filled;
-    }
-
-    private synchronized void countDelivered() {
-        delivered++;
+    /** Waits for a log to be filled, and returns false if the round has ended without it. */
+    private boolean awaitLog(int index) {
+        workers.await(() -> index < filled || !isDispatching);
+        return index < filled;
     }
 }

@@ -6,6 +6,7 @@ import dev.lockstep.scenario.StopWatch;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -62,6 +63,22 @@ final class RunWorkers implements RunAhead.Workers, AutoCloseable {
     @Override
     public boolean isRoundOverdue() {
         return clock.wallSeconds() >= roundEndSeconds;
+    }
+
+    @Override
+    public synchronized void await(BooleanSupplier condition) {
+        while (!condition.getAsBoolean()) {
+            try {
+                wait();
+            } catch (InterruptedException e) {
+                // only the calling thread ends a round, and the events that it has dispatched must not be lost
+            }
+        }
+    }
+
+    @Override
+    public synchronized void signal() {
+        notifyAll();
     }
 
     @Override
