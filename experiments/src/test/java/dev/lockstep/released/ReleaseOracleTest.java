@@ -13,7 +13,6 @@ import dev.lockstep.released.Program.Outcome;
 import dev.lockstep.sampling.SampleSize;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.shrink.LastingReplay;
-import dev.lockstep.stored.Project;
 import dev.lockstep.sweep.StoredRun;
 import dev.lockstep.sweep.StoredSweep;
 import java.io.IOException;
@@ -85,8 +84,7 @@ class ReleaseOracleTest {
 
     @BeforeAll
     static void startCurrent() throws IOException {
-        // the values of lease renewals contain a space
-        Project.compileServer(directory, source -> source.replace("split(\" \", -1)", "split(\" \", 3)"));
+        SparseScenarios.compileServer(directory);
         current = new Program(System.getProperty("java.class.path"), directory, Duration.ofMinutes(5));
     }
 

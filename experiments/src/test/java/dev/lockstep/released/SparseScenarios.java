@@ -4,6 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.TextFiles;
+import dev.lockstep.stored.Project;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.SplittableRandom;
 
 /**
@@ -18,6 +21,12 @@ public final class SparseScenarios {
     private static final int MAX_FAULTS = 3;
 
     private SparseScenarios() {}
+
+    /** Compiles the server that some scenarios run into the subdirectory {@code classes}. */
+    public static void compileServer(Path directory) throws IOException {
+        // the values of lease renewals contain a space
+        Project.compileServer(directory, source -> source.replace("split(\" \", -1)", "split(\" \", 3)"));
+    }
 
     public static ObjectNode generate(long seed) {
         SplittableRandom random = new SplittableRandom(seed);

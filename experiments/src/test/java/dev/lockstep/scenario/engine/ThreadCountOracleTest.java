@@ -3,6 +3,7 @@ package dev.lockstep.scenario.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
@@ -14,11 +15,14 @@ import dev.lockstep.sampling.SampleSize;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.Scenario;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -44,10 +48,15 @@ class ThreadCountOracleTest {
     }
 
     @Test
-    void scenariosAsUsersWriteThem() {
+    void scenariosAsUsersWriteThem(@TempDir Path directory) throws IOException {
+        SparseScenarios.compileServer(directory);
         int compared = 0;
         for (long seed : SampleSize.seeds(100)) {
-            Optional<Scenario> scenario = parse(SparseScenarios.generate(seed));
+            ObjectNode tree = SparseScenarios.generate(seed);
+            if (tree.path("options").path("jars") instanceof ArrayNode jars) {
+                jars.set(0, directory.resolve("classes").toString());
+            }
+            Optional<Scenario> scenario = parse(tree);
             if (scenario.isPresent()) {
                 assertSameWithAndWithoutViolation(scenario.get(), seed);
                 compared++;
