@@ -32,17 +32,6 @@ import org.jspecify.annotations.NullMarked;
  */
 final class Architecture {
 
-    /** The reports of the run database belong to the lab, but keep their released package, {@code report}. */
-    private static final List<String> LAB_REPORTS = List.of(
-            "HistoryReport",
-            "StoredRunCommand",
-            "RowsTable",
-            "SessionReport",
-            "StoredMetrics",
-            "StoredRunPage",
-            "TrendReport",
-            "TrendsPage");
-
     /** Rewriting, defining and reflecting on classes call each other, so they share a layer. */
     static final List<String> GUEST_LAYERS = List.of(
             "substitution",
@@ -134,8 +123,7 @@ final class Architecture {
                 return false;
             }
             String[] path = name.substring(base.length() + 1).replace('$', '.').split("\\.", -1);
-            boolean isLabReport = path[0].equals("report") && LAB_REPORTS.contains(path[1]);
-            return isLabReport ? products.contains(Product.LAB) : packages.contains(path[0]);
+            return packages.contains(path[0]);
         });
     }
 

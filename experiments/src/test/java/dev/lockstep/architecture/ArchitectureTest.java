@@ -11,6 +11,10 @@ import dev.lockstep.scenario.NoteCounts;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DynamicTest;
@@ -56,6 +60,21 @@ class ArchitectureTest {
         assertThat(Stream.of(Product.values()).flatMap(product -> product.packages().stream()))
                 .doesNotHaveDuplicates()
                 .allMatch(name -> ourClasses.containPackage("dev.lockstep." + name));
+    }
+
+    /** The module path refuses two modules with the same package. */
+    @Test
+    void noTwoModulesShareAPackage() {
+        Map<String, Set<String>> modules = new TreeMap<>();
+        for (JavaClass type : ourClasses) {
+            String file = type.getSource().orElseThrow().getUri().toString();
+            modules.computeIfAbsent(type.getPackageName(), name -> new TreeSet<>())
+                    .add(file.substring(0, file.lastIndexOf("/dev/lockstep/")));
+        }
+
+        assertThat(modules)
+                .isNotEmpty()
+                .allSatisfy((name, owners) -> assertThat(owners).as(name).hasSize(1));
     }
 
     @Test

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.history.report.HistoryReport;
 import dev.lockstep.recording.HistoryFiles;
 import dev.lockstep.recording.RecordedRuns;
 import dev.lockstep.recording.Recorder;
 import dev.lockstep.recording.SpooledSession;
-import dev.lockstep.report.HistoryReport;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

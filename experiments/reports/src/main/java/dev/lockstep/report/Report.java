@@ -1,5 +1,6 @@
 package dev.lockstep.report;
 
+import dev.lockstep.node.Internal;
 import dev.lockstep.page.Block;
 import dev.lockstep.page.Chart;
 import dev.lockstep.page.Facts;
@@ -25,11 +26,12 @@ import java.util.stream.Stream;
  * the same content by section: it opens with the summary and the highlights, and ends with how to reproduce
  * the result. Empty tables, paragraphs and sections are omitted.
  */
-final class Report {
+@Internal
+public final class Report {
 
-    static final String RESULT = "Result";
+    public static final String RESULT = "Result";
     static final String CHECKS = "Checks";
-    static final String REPRODUCTION = "Run it again";
+    public static final String REPRODUCTION = "Run it again";
 
     private final List<String> text = new ArrayList<>();
     private final List<Supplier<List<? extends Block>>> highlights = new ArrayList<>();
@@ -41,19 +43,19 @@ final class Report {
     private String current;
 
     /** Creates a report whose page begins with these sections. Others follow in order of first use. */
-    Report(String first, String... next) {
+    public Report(String first, String... next) {
         current = first;
         sections.put(first, new ArrayList<>());
         Stream.of(next).forEach(heading -> sections.put(heading, new ArrayList<>()));
     }
 
     /** Selects the section that receives subsequent content, creating it if necessary. */
-    Report section(String heading) {
+    public Report section(String heading) {
         current = heading;
         return this;
     }
 
-    Report table(TextTable table) {
+    public Report table(TextTable table) {
         return table(table, table::toTable);
     }
 
@@ -64,15 +66,15 @@ final class Report {
                 : gap().textOnly(List.of(inText.toString())).pageOnly(onPage);
     }
 
-    Report add(Block block) {
+    public Report add(Block block) {
         return textOnly(block).pageOnly(() -> block);
     }
 
-    Report prose(String... lines) {
+    public Report prose(String... lines) {
         return prose(List.of(lines));
     }
 
-    Report prose(List<String> lines) {
+    public Report prose(List<String> lines) {
         return lines.isEmpty() ? this : add(new Prose(String.join("\n", lines)));
     }
 
@@ -90,7 +92,7 @@ final class Report {
         return textOnly(TextWriter.lines(block));
     }
 
-    Report pageOnly(Supplier<Block> block) {
+    public Report pageOnly(Supplier<Block> block) {
         return charts(() -> List.of(block.get()));
     }
 
@@ -156,7 +158,7 @@ final class Report {
     }
 
     /** Returns the page, with blocks that precede all others and sections that follow its own; {@code command} reproduces it. */
-    Page page(String title, String subtitle, List<Block> summary, List<Section> appended, String command) {
+    public Page page(String title, String subtitle, List<Block> summary, List<Section> appended, String command) {
         List<Section> all = new ArrayList<>();
         sections.forEach((heading, content) -> {
             List<Block> blocks = new ArrayList<>();

@@ -1,27 +1,29 @@
 package dev.lockstep.report;
 
 import dev.lockstep.data.NumberFormats;
+import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.EstimateText;
 import org.jspecify.annotations.Nullable;
 
 /** Number formats of reports. */
-final class ReportNumbers {
+@Internal
+public final class ReportNumbers {
 
     /** The placeholder for an absent value. */
     static final String NONE = EstimateText.NONE;
 
     /** Precedes a value that is only a lower bound. */
-    static final String ABOVE = "above ";
+    public static final String ABOVE = "above ";
 
     private ReportNumbers() {}
 
-    static String integer(long value) {
+    public static String integer(long value) {
         return NumberFormats.integer(value);
     }
 
-    static String hundredths(double value) {
+    public static String hundredths(double value) {
         return NumberFormats.fixedOrSmall(value, 2);
     }
 
@@ -36,7 +38,7 @@ final class ReportNumbers {
     }
 
     /** Formats a number with three decimals, more if it is smaller, or with none if it is an integer. */
-    static String of(Number value) {
+    public static String of(Number value) {
         double number = value.doubleValue();
         return above(value)
                 + (NumberFormats.isInteger(number)
@@ -50,7 +52,7 @@ final class ReportNumbers {
     }
 
     /** Returns the suffix for a mean to which only some of the runs contributed; empty if all did. */
-    static String coverage(long withValue, long runs) {
+    public static String coverage(long withValue, long runs) {
         return withValue < runs ? " (" + NumberFormats.countedOf(withValue, runs, "run") + ")" : "";
     }
 
@@ -59,7 +61,7 @@ final class ReportNumbers {
         return EstimateText.of(estimate) + (estimate == null ? "" : coverage(estimate.runs(), runs));
     }
 
-    static String counted(long count, String noun) {
+    public static String counted(long count, String noun) {
         return NumberFormats.counted(count, noun);
     }
 }

@@ -9,6 +9,7 @@ import dev.lockstep.measure.OperationCounts;
 import dev.lockstep.metric.MetricLabel;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.ResourceMetrics;
+import dev.lockstep.node.Internal;
 import dev.lockstep.page.Block;
 import dev.lockstep.page.Headlines;
 import dev.lockstep.protocol.LowerBound;
@@ -24,7 +25,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Selects the headline metrics of a run: what clients saw, or else the protocol's own metrics. */
-final class RunHeadlines {
+@Internal
+public final class RunHeadlines {
 
     private static final int MAX_ITEMS = 5;
     private static final int DIGITS = 3;
@@ -91,7 +93,7 @@ final class RunHeadlines {
     }
 
     /** Returns the measured headline metrics, or else the first of the protocol that can be better or worse. */
-    static List<String> names(MetricRegistry metrics, Set<String> measured) {
+    public static List<String> names(MetricRegistry metrics, Set<String> measured) {
         List<String> marked =
                 metrics.leading().stream().filter(measured::contains).toList();
         return !marked.isEmpty()
@@ -110,7 +112,7 @@ final class RunHeadlines {
         return items.isEmpty() ? List.of() : List.of(new Headlines(items));
     }
 
-    static String percent(double fraction) {
+    public static String percent(double fraction) {
         return RunSentences.percent(fraction, DIGITS);
     }
 
@@ -119,7 +121,7 @@ final class RunHeadlines {
     }
 
     /** Formats a value with few digits. A fraction just below 1, such as a delivery ratio, is not rounded up to it. */
-    static String number(double value) {
+    public static String number(double value) {
         if (!Double.isFinite(value)) {
             return ReportNumbers.of(value);
         }

@@ -1,17 +1,19 @@
 package dev.lockstep.report;
 
+import dev.lockstep.node.Internal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Renders values as a row of text bars with a baseline of zero. */
-final class Sparkline {
+@Internal
+public final class Sparkline {
 
     private static final String BARS = " ▁▂▃▄▅▆▇█";
 
     private Sparkline() {}
 
     /** Returns one bar per value, scaled to the maximum. Missing, zero and negative values are blank. */
-    static String of(List<? extends @Nullable Double> values) {
+    public static String of(List<? extends @Nullable Double> values) {
         double highest = 0;
         for (Double value : values) {
             highest = value == null ? highest : Math.max(highest, value);

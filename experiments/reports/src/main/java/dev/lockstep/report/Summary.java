@@ -46,7 +46,7 @@ public final class Summary {
     /** A list of up to {@code items} that follows {@code position} blocks of the answer. */
     private record Excerpt(int position, int items, IntFunction<List<String>> lines) {}
 
-    static final Verdict CROSSED = new Verdict(Tone.BAD, "A THRESHOLD WAS CROSSED");
+    public static final Verdict CROSSED = new Verdict(Tone.BAD, "A THRESHOLD WAS CROSSED");
 
     /** A screen has 30 lines, of which two are left for the names of reports. */
     private static final int MAX_LINES = 28;

@@ -37,7 +37,7 @@ public final class TextTable {
         return text(header);
     }
 
-    TextTable text(String... headers) {
+    public TextTable text(String... headers) {
         Stream.of(headers).map(Column::text).forEach(columns::add);
         return this;
     }
@@ -48,7 +48,7 @@ public final class TextTable {
         return this;
     }
 
-    TextTable figures(String... headers) {
+    public TextTable figures(String... headers) {
         Stream.of(headers).map(Column::figures).forEach(columns::add);
         return this;
     }
@@ -112,7 +112,7 @@ public final class TextTable {
         return keyColumns;
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return rows.isEmpty() || columns.isEmpty();
     }
 

@@ -1,6 +1,7 @@
 package dev.lockstep.report;
 
 import dev.lockstep.check.Undecided;
+import dev.lockstep.node.Internal;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -9,7 +10,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Formats undecided checks. */
-final class UndecidedText {
+@Internal
+public final class UndecidedText {
 
     /** The most parts of one check that are listed for a run, which may have thousands of groups. */
     private static final int MAX_PARTS = 5;
@@ -17,7 +19,7 @@ final class UndecidedText {
     private UndecidedText() {}
 
     /** Describes the undecided checks of one run: a line for each of the first parts of a check, and one for the rest. */
-    static List<String> lines(List<Undecided> checks) {
+    public static List<String> lines(List<Undecided> checks) {
         List<String> lines = new ArrayList<>();
         byCheck(checks).forEach((name, parts) -> {
             int shown = parts.size() > MAX_PARTS + 1 ? MAX_PARTS : parts.size();
@@ -41,7 +43,7 @@ final class UndecidedText {
     }
 
     /** Returns the distinct names of the checks. */
-    static String names(List<Undecided> checks) {
+    public static String names(List<Undecided> checks) {
         return checks.stream().map(Undecided::check).distinct().collect(Collectors.joining(", "));
     }
 

@@ -1,17 +1,19 @@
 package dev.lockstep.report;
 
+import dev.lockstep.node.Internal;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Formats warnings for the terminal and for pages. */
-final class Warnings {
+@Internal
+public final class Warnings {
 
     private static final int MAX_SHOWN = 20;
 
     private Warnings() {}
 
     /** Returns one line for each of the first warnings, and one that counts the rest. */
-    static List<String> lines(List<String> warnings) {
+    public static List<String> lines(List<String> warnings) {
         List<String> lines = new ArrayList<>();
         warnings.stream().limit(MAX_SHOWN).forEach(warning -> lines.add("warning: " + warning));
         if (warnings.size() > MAX_SHOWN) {

@@ -8,7 +8,7 @@ import dev.lockstep.cli.Terminal;
 import dev.lockstep.history.HistoryFilter;
 import dev.lockstep.history.HistoryStore;
 import dev.lockstep.history.SessionList;
-import dev.lockstep.report.HistoryReport;
+import dev.lockstep.history.report.HistoryReport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

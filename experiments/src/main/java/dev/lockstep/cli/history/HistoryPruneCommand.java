@@ -7,7 +7,7 @@ import dev.lockstep.cli.Terminal;
 import dev.lockstep.history.HistoryStore;
 import dev.lockstep.history.SessionList;
 import dev.lockstep.history.SessionRow;
-import dev.lockstep.report.HistoryReport;
+import dev.lockstep.history.report.HistoryReport;
 import java.time.LocalDateTime;
 import java.util.List;
 import java.util.Map;

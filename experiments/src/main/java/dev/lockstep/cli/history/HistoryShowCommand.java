@@ -13,7 +13,7 @@ import dev.lockstep.history.RunThresholds;
 import dev.lockstep.history.SessionRow;
 import dev.lockstep.history.SessionVerdict;
 import dev.lockstep.history.StoredRunResult;
-import dev.lockstep.report.SessionReport;
+import dev.lockstep.history.report.SessionReport;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

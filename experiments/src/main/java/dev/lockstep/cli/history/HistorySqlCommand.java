@@ -9,7 +9,7 @@ import dev.lockstep.history.CsvRows;
 import dev.lockstep.history.HistoryStore;
 import dev.lockstep.history.JsonRows;
 import dev.lockstep.history.Rows;
-import dev.lockstep.report.RowsTable;
+import dev.lockstep.history.report.RowsTable;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

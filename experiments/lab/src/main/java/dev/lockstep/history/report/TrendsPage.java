@@ -1,9 +1,8 @@
-package dev.lockstep.report;
+package dev.lockstep.history.report;
 
 import dev.lockstep.history.Period;
 import dev.lockstep.history.Trend;
 import dev.lockstep.history.TrendPoint;
-import dev.lockstep.node.Internal;
 import dev.lockstep.page.Block;
 import dev.lockstep.page.Chart;
 import dev.lockstep.page.ChartAxis;
@@ -16,6 +15,10 @@ import dev.lockstep.page.Prose;
 import dev.lockstep.page.Series;
 import dev.lockstep.page.Tone;
 import dev.lockstep.page.Verdict;
+import dev.lockstep.report.Report;
+import dev.lockstep.report.ReportNumbers;
+import dev.lockstep.report.TextTable;
+import dev.lockstep.report.Warnings;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -25,7 +28,6 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** The page of {@code history trends}: for each trend, its latency percentiles over time, its table and its alerts. */
-@Internal
 public final class TrendsPage {
 
     private static final List<Percentile> PERCENTILES = List.of(

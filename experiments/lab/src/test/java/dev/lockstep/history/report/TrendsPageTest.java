@@ -1,4 +1,4 @@
-package dev.lockstep.report;
+package dev.lockstep.history.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

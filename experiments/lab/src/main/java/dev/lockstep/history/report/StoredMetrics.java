@@ -1,17 +1,17 @@
-package dev.lockstep.report;
+package dev.lockstep.history.report;
 
 import dev.lockstep.history.StoredRunResult;
 import dev.lockstep.measure.Availability;
 import dev.lockstep.metric.MetricLabel;
 import dev.lockstep.metric.MetricRegistry;
-import dev.lockstep.node.Internal;
 import dev.lockstep.recording.RunLine;
+import dev.lockstep.report.ReportNumbers;
+import dev.lockstep.report.RunHeadlines;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /** The metrics of a stored run, for comparing it with another. */
-@Internal
 public final class StoredMetrics {
 
     private static final List<String> MARKS =

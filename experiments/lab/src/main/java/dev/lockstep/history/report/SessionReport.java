@@ -1,4 +1,4 @@
-package dev.lockstep.report;
+package dev.lockstep.history.report;
 
 import dev.lockstep.history.RunRow;
 import dev.lockstep.history.RunThresholds;
@@ -6,9 +6,11 @@ import dev.lockstep.history.SessionRow;
 import dev.lockstep.history.SessionVerdict;
 import dev.lockstep.history.StoredRunResult;
 import dev.lockstep.metric.ResourceNoise;
-import dev.lockstep.node.Internal;
 import dev.lockstep.page.Tone;
 import dev.lockstep.recording.RunLine;
+import dev.lockstep.report.ReportNumbers;
+import dev.lockstep.report.TextTable;
+import dev.lockstep.report.UndecidedText;
 import dev.lockstep.sweep.RunFigures;
 import java.io.PrintStream;
 import java.util.List;
@@ -32,7 +34,6 @@ public final class SessionReport {
      * @param thresholds those of each run, by its id
      * @param only the session's run if it has exactly one, or else null
      */
-    @Internal
     public SessionReport(
             SessionRow session,
             List<RunRow> runs,

@@ -1,12 +1,15 @@
-package dev.lockstep.report;
+package dev.lockstep.history.report;
 
 import com.google.common.base.Strings;
 import dev.lockstep.history.Trend;
 import dev.lockstep.history.TrendAlert;
 import dev.lockstep.history.TrendPoint;
 import dev.lockstep.metric.MetricRegistry;
-import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Metric;
+import dev.lockstep.report.ReportNumbers;
+import dev.lockstep.report.Sparkline;
+import dev.lockstep.report.TextTable;
+import dev.lockstep.report.Warnings;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,7 +56,6 @@ public final class TrendReport {
     }
 
     /** Returns the scenario, its parameters and its clock. */
-    @Internal
     public String title() {
         String parameters = SessionReport.parameters(trend.parameters());
         return trend.scenario()

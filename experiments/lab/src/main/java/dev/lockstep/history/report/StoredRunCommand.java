@@ -1,4 +1,4 @@
-package dev.lockstep.report;
+package dev.lockstep.history.report;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;

@@ -1,10 +1,9 @@
-package dev.lockstep.report;
+package dev.lockstep.history.report;
 
 import dev.lockstep.history.RunThresholds;
 import dev.lockstep.history.SessionRow;
 import dev.lockstep.history.SessionVerdict;
 import dev.lockstep.history.StoredRunResult;
-import dev.lockstep.node.Internal;
 import dev.lockstep.page.Block;
 import dev.lockstep.page.Cell;
 import dev.lockstep.page.Page;
@@ -13,6 +12,10 @@ import dev.lockstep.page.Prose;
 import dev.lockstep.page.Section;
 import dev.lockstep.page.Tone;
 import dev.lockstep.page.Verdict;
+import dev.lockstep.report.Report;
+import dev.lockstep.report.ScenarioBlock;
+import dev.lockstep.report.Summary;
+import dev.lockstep.report.TextTable;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.threshold.RunThreshold;
 import java.util.ArrayList;
@@ -20,7 +23,6 @@ import java.util.List;
 import java.util.function.Function;
 
 /** The page of a stored run: that of its result, with the thresholds and the verdict that the result does not contain. */
-@Internal
 public final class StoredRunPage {
 
     private StoredRunPage() {}

@@ -1,8 +1,9 @@
-package dev.lockstep.report;
+package dev.lockstep.history.report;
 
 import dev.lockstep.history.SessionList;
 import dev.lockstep.history.SessionRow;
-import dev.lockstep.node.Internal;
+import dev.lockstep.report.ReportNumbers;
+import dev.lockstep.report.TextTable;
 import java.io.PrintStream;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +19,6 @@ public final class HistoryReport {
         this(new SessionList(sessions));
     }
 
-    @Internal
     public HistoryReport(SessionList list) {
         this.list = list;
     }
