@@ -7,7 +7,6 @@ import dev.lockstep.data.BitRate;
 import dev.lockstep.data.ByteSize;
 import dev.lockstep.host.DropReason;
 import dev.lockstep.protocol.Cluster;
-import dev.lockstep.protocol.Connections;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -50,19 +49,6 @@ final class NicQueuesTest {
         send(network, 0, 2, 0, 3_960);
         assertThat(send(network, 1, 2, 0, 960).dropped()).isEqualTo(DropReason.QUEUE_FULL);
         assertThat(send(network, 1, 2, 1_000_000, 960).arrival()).isEqualTo(5_000_000);
-    }
-
-    @Test
-    void earlierRevisionsDoNotLimitWhatArrives() {
-        ModeledNetwork old = new ModeledNetwork(
-                Networks.mesh(Duration.ZERO).withBandwidth(CARD),
-                new Cluster(3, 0),
-                1,
-                client -> 0,
-                4,
-                Connections.SINGLE);
-        send(old, 0, 2, 0, 960);
-        assertThat(send(old, 1, 2, 0, 960).arrival()).isEqualTo(1_000_000);
     }
 
     @Test

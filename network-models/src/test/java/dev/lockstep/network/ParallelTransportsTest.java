@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.node.CongestionControl;
 import dev.lockstep.node.Message;
-import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Connections;
 import java.time.Duration;
@@ -55,7 +54,7 @@ class ParallelTransportsTest {
 
     private static ModeledNetwork network(NetworkConfig config) {
         Connections two = new Connections(2, message -> ((Data) message).connection());
-        return new ModeledNetwork(config, new Cluster(2, 0), 1, client -> 0, RuntimeRevision.LATEST, two);
+        return new ModeledNetwork(config, new Cluster(2, 0), 1, client -> 0, two);
     }
 
     private List<FakeTransmission> burst(ModeledNetwork network, int connection) {

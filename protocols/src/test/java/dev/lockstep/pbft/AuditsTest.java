@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.node.Message;
-import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.pbft.OrderingMessage.Prepare;
 import dev.lockstep.pbft.PbftOptions.Persistence;
 import dev.lockstep.pbft.TransferMessage.Status;
@@ -125,17 +124,12 @@ class AuditsTest {
     }
 
     @Test
-    void everyRevisionReportsItsPromises() {
-        for (int revision = 1; revision <= RuntimeRevision.LATEST; revision++) {
-            RecordingContext effects = new RecordingContext(0);
-            RevisionContext revised = new RevisionContext(effects, revision);
+    void aReplicaThatStartsReportsWhatItRecovered() {
+        RecordingContext effects = new RecordingContext(0);
 
-            new PbftProtocol().replica(OPTIONS, backup.cluster(), revised).start(revised);
+        new PbftProtocol().replica(OPTIONS, backup.cluster(), effects).start(effects);
 
-            assertThat(effects.effects()).anyMatch(emits(PromiseEvent.LogRecovered.class));
-            assertThat(effects.effects().stream().anyMatch(emits(PromiseEvent.IgnoresViewCheckpoint.class)))
-                    .isEqualTo(revision <= 5);
-        }
+        assertThat(effects.effects()).anyMatch(emits(PromiseEvent.LogRecovered.class));
     }
 
     private static Predicate<Effect> emits(Class<?> type) {

@@ -4,15 +4,12 @@ import static dev.lockstep.pbft.ReplicaUnderTest.OPTIONS;
 import static dev.lockstep.pbft.ReplicaUnderTest.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.node.Node;
 import dev.lockstep.pbft.ClientMessage.Reply;
 import dev.lockstep.pbft.OrderingMessage.Commit;
 import dev.lockstep.pbft.OrderingMessage.PrePrepare;
 import dev.lockstep.pbft.PbftOptions.Persistence;
 import dev.lockstep.pbft.TransferMessage.CommittedBatch;
 import dev.lockstep.pbft.TransferMessage.Status;
-import dev.lockstep.testing.Effect;
-import dev.lockstep.testing.RecordingContext;
 import org.junit.jupiter.api.Test;
 
 /** A replica that waits for a view alone, where clients wait for a quorum of replies. */
@@ -61,24 +58,6 @@ class DecisionForwardingTest {
         assertThat(primary.sentTo(1, PrePrepare.class))
                 .map(PrePrepare::sequence)
                 .containsExactly(2L);
-    }
-
-    @Test
-    void inRevision4APrimaryMayAssignTheNumberOfAForwardedBatchAgain() {
-        ReplicaUnderTest messages = new ReplicaUnderTest(0, 4, READS_AT_ONCE);
-        RecordingContext effects = new RecordingContext(0);
-        RevisionContext context = new RevisionContext(effects, 4);
-        Node primary = new PbftProtocol().replica(READS_AT_ONCE, messages.cluster(), context);
-        primary.start(context);
-        primary.receive(context, 1, told(1, 1, first));
-        primary.receive(context, 3, told(3, 1, first));
-
-        primary.receive(context, messages.client(), messages.put(2, "b"));
-
-        assertThat(effects.effects())
-                .anyMatch(effect -> effect instanceof Effect.Sent sent
-                        && sent.message() instanceof PrePrepare again
-                        && again.sequence() == 1);
     }
 
     @Test

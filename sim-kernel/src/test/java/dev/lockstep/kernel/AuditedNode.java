@@ -46,8 +46,19 @@ final class AuditedNode {
     private long freeNanos;
     private long owedNanos;
 
+    /** The CPU time of the last callback, and the factor at which it ran. */
+    private long callbackCpuNanos;
+
+    private double callbackFactor = 1;
+
     AuditedNode(int id) {
         this.id = id;
+    }
+
+    /** The model fixes the time of work when it begins. {@code SlowedWorkTest} covers a slowdown that ends during work. */
+    boolean canPredict(double newFactor, long nowNanos) {
+        boolean isBusy = up && (paused ? owedNanos > 0 : freeNanos > nowNanos);
+        return !(isBusy && cpuFactor > 1 && newFactor < cpuFactor);
     }
 
     void setCpuFactor(double factor) {
@@ -74,6 +85,7 @@ final class AuditedNode {
             outbox.clear();
             deadlines.clear();
             disk.crash(nowNanos, crashed.fate());
+            refundSlowdown(nowNanos);
         } else if (event instanceof NodeLifecycle.Started) {
             assertThat(up).isFalse();
             up = true;
@@ -88,6 +100,14 @@ final class AuditedNode {
             assertThat(up && paused).isTrue();
             paused = false;
             freeNanos = nowNanos + owedNanos;
+        }
+    }
+
+    /** A crash refunds what a slowdown added to the unfinished part of the callback. */
+    private void refundSlowdown(long nowNanos) {
+        if (callbackFactor > 1) {
+            long leftNanos = Math.max(0, startNanos + callbackCpuNanos - nowNanos);
+            cpuNanos -= leftNanos - Math.round(leftNanos / callbackFactor);
         }
     }
 
@@ -168,6 +188,8 @@ final class AuditedNode {
         }
         startNanos = nowNanos;
         freeNanos = nowNanos;
+        callbackCpuNanos = 0;
+        callbackFactor = cpuFactor;
     }
 
     long instantNanos() {
@@ -177,6 +199,7 @@ final class AuditedNode {
     void spend(long nanos) {
         long spent = Math.round(nanos * cpuFactor);
         cpuNanos += spent;
+        callbackCpuNanos += spent;
         freeNanos += spent;
     }
 

@@ -64,8 +64,6 @@ class AuditedRunTest {
         Simulation simulation = Simulation.builder()
                 .seed(seed)
                 .shuffleTies(shuffled)
-                // the auditor fixes the time of work when it begins; SlowedWorkTest covers work that speeds up
-                .runtimeRevision(4)
                 .network(auditor)
                 .observer(auditor)
                 .build();
@@ -94,8 +92,10 @@ class AuditedRunTest {
             case 3 -> host.resume(node);
             case 4 -> {
                 double factor = (bits & 8) == 0 ? 3 : 0.5;
-                host.setCpuFactor(node, factor);
-                auditor.node(node).setCpuFactor(factor);
+                if (auditor.node(node).canPredict(factor, host.nowNanos())) {
+                    host.setCpuFactor(node, factor);
+                    auditor.node(node).setCpuFactor(factor);
+                }
             }
             case 5 -> {
                 // nodes 0 and 1 keep a perfect clock, so that their timers are predictable

@@ -67,12 +67,6 @@ class EndlessLoopTest {
     }
 
     @Test
-    void earlierRevisionsHaveNoLimit() {
-        assertThat(completes(Simulation.builder().runtimeRevision(8), 2, 2_000_000))
-                .isTrue();
-    }
-
-    @Test
     void aLongLogAndALargeMessageRaiseTheLimit() {
         Looping.Recovering node = new Looping.Recovering(200_000, 1_000_000, 3_500_000);
 

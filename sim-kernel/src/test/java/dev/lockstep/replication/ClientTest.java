@@ -29,7 +29,7 @@ class ClientTest {
     private final Node client = Hosting.node(services -> new Client(
             services,
             new Client.Policy(SECOND, false, false, 10),
-            new SharedRouting(services, new Failover(3, 0, any -> true, any -> false), SECOND)));
+            new Routing(services, new Failover(3, 0, any -> true, any -> false), SECOND)));
 
     @BeforeEach
     void start() {

@@ -117,11 +117,8 @@ class LeaderBalancerTest {
     }
 
     @Test
-    void nothingIsDrainedIfMostMachinesAreSlowOrInAnEarlierRevision() {
+    void nothingIsDrainedIfMostMachinesAreSlow() {
         run("faults=[{slow: {machine: [0, 1, 2], at: 8s, diskFactor: 5}}]", "duration=12s");
-        assertThat(leaders).doesNotContain(0);
-
-        run("faults=[{slow: {machine: 0, at: 8s, diskFactor: 5}}]", "duration=12s", "runtimeRevision=4");
         assertThat(leaders).doesNotContain(0);
     }
 

@@ -3,7 +3,6 @@ package dev.lockstep.control;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.protocol.Tunable;
 import dev.lockstep.scenario.Scenario;
 import java.lang.reflect.Proxy;
@@ -27,7 +26,7 @@ class OnlineTunerTest {
     private static final class Model {
         final Map<String, String> options = new TreeMap<>(Map.of("a", "16", "b", "16"));
         final List<String> notes = new ArrayList<>();
-        Controller tuner = ControllerConfig.Tuning.defaults().create(RuntimeRevision.LATEST);
+        Controller tuner = ControllerConfig.Tuning.defaults().create();
         final ToDoubleFunction<Model> throughput;
         Predicate<Map<String, String>> isValid = values -> true;
         ToDoubleFunction<Model> availability = model -> 1;
@@ -140,17 +139,9 @@ class OnlineTunerTest {
     void itCombinesAnyValueOfAListWithAnotherChange() {
         Model model = new Model(m -> m.option("a") == 2 && m.option("b") > 16 ? 1_500 : 1_000);
         model.tuner =
-                ControllerConfig.Tuning.defaults().withOver("a=2,8,16", "b").create(RuntimeRevision.LATEST);
+                ControllerConfig.Tuning.defaults().withOver("a=2,8,16", "b").create();
 
         assertThat(model.run(300).options).containsEntry("a", "2").containsEntry("b", "64");
-    }
-
-    @Test
-    void beforeRevisionFiveItOnlyRaisesPairs() {
-        Model model = corner(1, -1, 1_000);
-        model.tuner = ControllerConfig.Tuning.defaults().create(4);
-
-        assertThat(model.run(900).count("kept")).isZero();
     }
 
     @Test
@@ -238,12 +229,10 @@ class OnlineTunerTest {
     }
 
     @Test
-    void aGainThatCostsAvailabilityIsRevertedFromRevisionSix() {
-        for (int revision : List.of(5, 6)) {
-            Model model = new Model(m -> peak(m.option("a"), 128));
-            model.tuner = ControllerConfig.Tuning.defaults().create(revision);
-            model.availability = m -> m.option("a") > 16 ? 0.9 : 1;
-            assertThat(model.run(600).count("kept") > 0).isEqualTo(revision == 5);
-        }
+    void aGainThatCostsAvailabilityIsReverted() {
+        Model model = new Model(m -> peak(m.option("a"), 128));
+        model.availability = m -> m.option("a") > 16 ? 0.9 : 1;
+
+        assertThat(model.run(600).count("kept")).isZero();
     }
 }

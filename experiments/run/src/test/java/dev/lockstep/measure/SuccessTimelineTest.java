@@ -15,34 +15,8 @@ class SuccessTimelineTest {
     private SuccessTimeline timeline = new SuccessTimeline();
 
     @Test
-    void anOutageIsAsLongAsNobodyIsAnswered() {
-        succeedEach(1, 0, 20_003);
-        succeedEach(1, 22_345, 60_000);
-        assertThat(timeline.longestOutageSeconds(20_000 * MILLI_NANOS, END_NANOS))
-                .isCloseTo(22.345 - 20.002, within(1e-9));
-        assertThat(timeline.longestOutageSeconds(21_000 * MILLI_NANOS, END_NANOS))
-                .isCloseTo(1.345, within(1e-9));
-        assertThat(timeline.longestOutageSeconds(20_000 * MILLI_NANOS, 21_000 * MILLI_NANOS))
-                .isCloseTo(0.998, within(1e-9));
-    }
-
-    @Test
-    void anOutageShorterThanATenthOfASecondIsNotOverlooked() {
-        succeedEach(1, 0, 20_011);
-        succeedEach(1, 20_060, 60_000);
-        assertThat(timeline.longestOutageSeconds(20_000 * MILLI_NANOS, END_NANOS))
-                .isCloseTo(0.050, within(1e-9));
-        assertThat(timeline.longestOutageSeconds(20_030 * MILLI_NANOS, END_NANOS))
-                .isCloseTo(0.030, within(1e-9));
-        assertThat(timeline.longestOutageSeconds(20_000 * MILLI_NANOS, 20_020 * MILLI_NANOS))
-                .isCloseTo(0.010, within(1e-9));
-    }
-
-    @Test
-    void anOutageThatDoesNotEndLastsToTheEnd() {
+    void anOutageThatDoesNotEndHasNoRecovery() {
         succeedEach(1, 0, 20_000);
-        assertThat(timeline.longestOutageSeconds(30_000 * MILLI_NANOS, END_NANOS))
-                .isEqualTo(30);
         assertThat(timeline.recoverySeconds(20_000 * MILLI_NANOS, 0, END_NANOS)).isNull();
         assertThat(timeline.isLost(20_000 * MILLI_NANOS, 0, END_NANOS)).isTrue();
     }

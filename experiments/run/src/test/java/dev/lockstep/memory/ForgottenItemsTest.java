@@ -15,10 +15,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("ci")
 class ForgottenItemsTest {
 
-    private static RunResult runWithIsolatedClient(String protocol, int revision) {
+    private static RunResult runWithIsolatedClient(String protocol) {
         return Runner.run(
-                Scenario.fromYaml("{protocol: " + protocol + ", nodes: 3, clients: 2, duration: 7m, runtimeRevision: "
-                        + revision + ", workload: {openLoop: {rate: 1, stop: 400s, operations: {readShare: 0}}},"
+                Scenario.fromYaml("{protocol: " + protocol + ", nodes: 3, clients: 2, duration: 7m,"
+                        + " workload: {openLoop: {rate: 1, stop: 400s, operations: {readShare: 0}}},"
                         + " faults: [{isolate: {node: 4, at: 20s, lasts: 6m}}]}"),
                 1);
     }
@@ -26,23 +26,20 @@ class ForgottenItemsTest {
     @ParameterizedTest
     @ValueSource(strings = {"rumor", "broadcast"})
     void aRequestThatIsTooOldIsAbandonedAndNotAcknowledged(String protocol) {
-        RunResult result = runWithIsolatedClient(protocol, 5);
+        RunResult result = runWithIsolatedClient(protocol);
 
         Verdicts.assertPassed(result);
         assertThat(result.operations().abandoned()).isPositive();
         assertThat(result.operations().pending()).isZero();
-        assertThat(runWithIsolatedClient(protocol, 4).operations().abandoned()).isZero();
     }
 
     @Test
     void aLongPeriodLosesNoRumor() {
         String yaml = "{protocol: rumor, nodes: 50, clients: 1, duration: 40m, options: {period: 1m, k: 3},"
-                + " workload: {openLoop: {rate: 0.05, stop: 15m, operations: {readShare: 0}}}, runtimeRevision: ";
+                + " workload: {openLoop: {rate: 0.05, stop: 15m, operations: {readShare: 0}}}}";
 
-        assertThat(Runner.run(Scenario.fromYaml(yaml + "5}"), 1).measures().get("residue"))
-                .isNotNull()
-                .isEqualTo(
-                        Runner.run(Scenario.fromYaml(yaml + "4}"), 1).measures().get("residue"));
+        assertThat(Runner.run(Scenario.fromYaml(yaml), 1).measures().get("residue"))
+                .isEqualTo(-1);
     }
 
     /** The restarted node has forgotten nothing, so it would accept an item that its neighbours ignore. */

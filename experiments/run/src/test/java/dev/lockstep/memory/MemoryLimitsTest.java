@@ -128,12 +128,9 @@ class MemoryLimitsTest {
     @Tag("ci")
     void skippedInspectionsMakeThePeakALowerBoundAndAddANote() {
         RunResult sparse = jump("options.bytes=1", "duration=20s");
-        RunResult full = jump("options.bytes=1", "duration=20s", "runtimeRevision=8");
 
         assertThat(sparse.lowerBounds()).containsExactly(MemoryMetrics.LIMIT_SHARE, MemoryMetrics.MAX);
         assertThat(RunNotes.of(sparse).all()).anyMatch(note -> note.kind() == RunNote.Kind.SPARSE_INSPECTION);
-        assertThat(full.lowerBounds()).isEmpty();
-        assertThat(sparse.fingerprint()).isEqualTo(full.fingerprint());
     }
 
     @Test

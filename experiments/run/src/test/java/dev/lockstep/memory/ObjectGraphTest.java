@@ -111,7 +111,6 @@ class ObjectGraphTest {
                 new PriorityBlockingQueue<>(1, order),
                 subclass)) {
             assertThat(bytes(graph().withClosedFields(), sorted)).isGreaterThan(1 << 20);
-            assertThat(bytes(graph(), sorted)).as("in older revisions").isLessThan(1 << 10);
         }
     }
 

@@ -12,7 +12,6 @@ import dev.lockstep.scenario.TrafficByKind;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The etcd presets send entries, snapshots and other messages on separate connections. */
@@ -23,12 +22,12 @@ class EtcdConnectionsTest {
 
     @Tag("ci")
     @ParameterizedTest
-    @CsvSource({"5, 1, 100, 110", "6, 1, 200, 400", "6, 2, 200, 400"})
-    void heartbeatsDoNotKeepTheWindowOfTheEntriesOpen(int revision, int groups, double minMillis, double maxMillis) {
-        RunResult result = run(groups, "", "runtimeRevision: " + revision, writes(0.7, "100kB", 28));
+    @ValueSource(ints = {1, 2})
+    void heartbeatsDoNotKeepTheWindowOfTheEntriesOpen(int groups) {
+        RunResult result = run(groups, "", writes(0.7, "100kB", 28));
 
         assertPassed(result);
-        assertThat(result.wholeRunLatency().p50Millis()).isBetween(minMillis, maxMillis);
+        assertThat(result.wholeRunLatency().p50Millis()).isBetween(200.0, 400.0);
         assertThat(sent(result, "Rejected")).isZero();
     }
 

@@ -38,7 +38,6 @@ class EtcdGuardsTest {
         3.6 | 3 | at: 1s             | removeServer | 2 | ''                                       | 1
         3.6 | 5 | at: 1s             | removeServer | 1 | ''                                       | 1
         3.6 | 3 | at: 1s             | removeServer | 1 | settings: {strict-reconfig-check: false} | 1
-        3.6 | 3 | at: 1s             | removeServer | 1 | runtimeRevision: 4                       | 1
         3.6 | 3 | at: 1s             | addLearner   | 5 | ''                                       | 0
         3.5 | 5 | at: 1s             | addServer    | 5 | ''                                       | 1
         3.4 | 5 | at: 1s             | addServer    | 5 | ''                                       | 0

@@ -20,13 +20,12 @@ class EtcdThreadsTest {
     private static final String SLOW_APPLY = "costs: {apply: 2ms}";
     private static final String AT_LEADER = "requests: {members: [0]}";
 
-    @ParameterizedTest
-    @CsvSource({"5, 200, 350", "6, 490, 505"})
-    void applyingDoesNotDelayReplication(int revision, double minRate, double maxRate) {
-        RunResult result = run(4, "", SLOW_APPLY, offered(600), "runtimeRevision: " + revision);
+    @Test
+    void applyingDoesNotDelayReplication() {
+        RunResult result = run(4, "", SLOW_APPLY, offered(600));
 
         assertStable(result);
-        assertThat(result.wholeRunOperationsPerSecond()).isBetween(minRate, maxRate);
+        assertThat(result.wholeRunOperationsPerSecond()).isBetween(490.0, 505.0);
     }
 
     @Tag("full")
@@ -93,16 +92,15 @@ class EtcdThreadsTest {
                 .allSatisfy(machine -> assertThat(machine.cpu()).isBetween(0.75, 0.9));
     }
 
-    @ParameterizedTest
-    @CsvSource({"5, 3", "6, 2"})
-    void acknowledgingARequestIsFreeWithoutWorkersToo(int revision, int messagesPerWrite) {
+    @Test
+    void acknowledgingARequestIsFreeWithoutWorkersToo() {
+        int messagesPerWrite = 2;
         RunResult result = run(
                 4,
                 AT_LEADER + ", replication: {workerThreads: false}",
                 "costs: {receiveMessage: 200us, sendMessage: 200us}",
                 "disk: {fsync: 5ms}",
-                writers(600, "256B"),
-                "runtimeRevision: " + revision);
+                writers(600, "256B"));
 
         assertThat(result.wholeRunOperationsPerSecond() * messagesPerWrite).isBetween(4300.0, 5100.0);
     }

@@ -52,8 +52,8 @@ class AwaitedClusterTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"workload.openLoop.start=1s", "runtimeRevision=6", "window.from=1s"})
-    void anExplicitStartOrWindowAndAnOlderRevisionDoNotWait(String change) {
+    @ValueSource(strings = {"workload.openLoop.start=1s", "window.from=1s"})
+    void anExplicitStartOrWindowDoesNotWait(String change) {
         assertThat(run(change).operations().invoked()).isEqualTo(11 * 200);
     }
 
@@ -99,10 +99,10 @@ class AwaitedClusterTest {
                         2_000.0 - result.operations().invoked()));
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"workload.trace.start=1s", "runtimeRevision=6"})
-    void aTraceWithAStartOrOfAnOlderRevisionIsNotDelayed(String change) {
-        assertThat(run(trace(2_000), change).operations().invoked()).isEqualTo(2_000);
+    @Test
+    void aTraceWithAStartIsNotDelayed() {
+        assertThat(run(trace(2_000), "workload.trace.start=1s").operations().invoked())
+                .isEqualTo(2_000);
     }
 
     @Test
@@ -113,7 +113,6 @@ class AwaitedClusterTest {
         assertThat(metric(run(renewals), "leaseExpiries")).isZero();
         assertThat(metric(run(renewals, "workload.renewals.start=1s"), "leaseExpiries"))
                 .isEqualTo(4);
-        assertThat(metric(run(renewals, "runtimeRevision=6"), "leaseExpiries")).isEqualTo(4);
     }
 
     @Test

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.Collections2;
 import dev.lockstep.fault.Fault;
-import dev.lockstep.network.NetworkConfig;
 import dev.lockstep.raft.RaftOptions;
 import dev.lockstep.workload.Workloads;
 import java.time.Duration;
@@ -35,19 +34,6 @@ class BuilderAssignmentsTest {
                         scenario -> scenario.set(
                                 "faults", List.of(Map.of("crash", Map.of("at", Duration.ofSeconds(1), "node", 12)))),
                         scenario -> scenario.nodes(13)));
-    }
-
-    @Test
-    void aPathCombinesWithAWholeValueAndAChangeOfProtocolInRevision8() {
-        NetworkConfig narrow = Scenario.fromYaml("{protocol: raft, network: {bandwidth: 10Mbit/s}}")
-                .network();
-        assertEveryOrderGives(
-                "{protocol: gossip, runtimeRevision: 8, options: {period: 100ms}, network: {bandwidth: 10Mbit/s, loss: 0.01}}",
-                List.of(
-                        scenario -> scenario.set("options.period", Duration.ofMillis(100)),
-                        scenario -> scenario.set("protocol", "gossip"),
-                        scenario -> scenario.set("network.loss", 0.01),
-                        scenario -> scenario.network(narrow).runtimeRevision(8)));
     }
 
     @Test

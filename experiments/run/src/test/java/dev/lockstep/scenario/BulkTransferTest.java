@@ -29,8 +29,6 @@ class BulkTransferTest {
         assertThat(catchUpSeconds(WIPED_FOLLOWER + link)).isBetween(4.0, 5.5);
         assertThat(catchUpSeconds(WIPED_FOLLOWER + "  snapshots: {windowChunks: 1}\n" + link))
                 .isGreaterThan(11);
-        assertThat(catchUpSeconds(WIPED_FOLLOWER + "runtimeRevision: 4\nnetwork: {topology: {mesh: {delay: 40ms}}}"))
-                .isGreaterThan(7);
     }
 
     @Test

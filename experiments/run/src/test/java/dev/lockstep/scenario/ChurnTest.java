@@ -72,23 +72,6 @@ class ChurnTest {
                 .hasSizeBetween(910, 1090);
     }
 
-    /** The fingerprints are those of release 149ff8f94. */
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {
-                "66ac7ec3d98f06b1 | churn: {every: {pareto: {scale: 200ms, shape: 1.1}}, lasts: 100ms}",
-                "af0bb367ae7ebbaf | churn: {nodes: 50%, every: {exponential: {mean: 2s}}, lasts: 1s, from: 1s}",
-                "1d9bc48887366a02 | pauses: {every: {pareto: {scale: 200ms, shape: 0.5}}, lasts: 100ms}",
-                "ac75adb087b89337 | pauses: {every: {logNormal: {median: 1s, p90: 3s}}, lasts: 100ms}"
-            })
-    void revisionEightRepeatsItsRuns(String fingerprint, String field) {
-        Scenario scenario = Scenario.fromYaml(
-                "{runtimeRevision: 8, protocol: swim, nodes: 8, clients: 1, duration: 5s, " + field + "}");
-
-        assertThat(Runner.run(scenario, 1).fingerprint()).isEqualTo(fingerprint);
-    }
-
     @Test
     void theNodesMayBeAList() {
         Scenario scenario = swim("nodes: 10, churn: {nodes: [1, 4..6, 5], every: 2s, lasts: 1s}");
@@ -123,12 +106,6 @@ class ChurnTest {
         assertThat(mild.caveats())
                 .anyMatch(note ->
                         note.kind() == RunNote.Kind.MILD_CHURN && note.subject().equals("67"));
-    }
-
-    @Test
-    void revisionSevenKeepsItsPauses() {
-        assertThat(faults("runtimeRevision: 7, nodes: 1000, pauses: {every: {exponential: {mean: 100s}}, lasts: 10ms}"))
-                .hasSize(289);
     }
 
     @Test

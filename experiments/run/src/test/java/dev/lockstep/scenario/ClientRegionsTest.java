@@ -27,15 +27,11 @@ class ClientRegionsTest {
                 "protocol: anti-entropy, nodes: 10, groups: 2",
                 "protocol: gossip, nodes: 10, groups: 2, machines: {count: 6}"
             })
-    void requestsStayInTheirRegionFromRevisionSix(String fields) {
+    void requestsStayInTheirRegion(String fields) {
         String loaded = fields + ", workload: {openLoop: {rate: 30}}";
 
         assertThat(Runner.run(inRegions(loaded), 1).wholeRunLatency().p90Millis())
                 .isBetween(0.1, 20.0);
-        assertThat(Runner.run(inRegions(loaded + ", runtimeRevision: 5"), 1)
-                        .wholeRunLatency()
-                        .p90Millis())
-                .isGreaterThan(60);
     }
 
     @Test

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lockstep.metric.MetricValues;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** On a WAN, a client that looks for the leader and opens a session misses the deadline, although the cluster is healthy. */
@@ -28,15 +27,6 @@ class ClientStartupTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"150ms, 90c4173d226c921a, 0.991166077738516", "200ms, 0dcd320ed21155ae, 0.9774183704607873"})
-    void revision9RepeatsItsRelease(String delay, String fingerprint, double availability) {
-        RunResult result = run("runtimeRevision=9;network.topology.mesh.delay=" + delay);
-
-        assertThat(result.fingerprint()).isEqualTo(fingerprint);
-        assertThat(metric(result, "availability")).isEqualTo(availability);
-    }
-
-    @ParameterizedTest
     @ValueSource(
             strings = {
                 "network.topology.mesh.delay=200ms",
@@ -47,7 +37,6 @@ class ClientStartupTest {
                 "groups=3;nodes=9;clients=6"
             })
     void aHealthyClusterIsFullyAvailable(String changes) {
-        assertThat(metric(run(changes + ";runtimeRevision=9"), "availability")).isLessThan(1);
         assertThat(metric(run(changes), "availability")).isEqualTo(1);
     }
 
@@ -62,8 +51,6 @@ class ClientStartupTest {
                 "clients=100;faults=[isolate: {node: 5, at: 0s, lasts: 6s}]"
             })
     void aStartUpThatFailsOrHasAFaultIsNotExcused(String changes) {
-        assertThat(metric(run(changes), "availability"))
-                .isLessThan(1)
-                .isEqualTo(metric(run(changes + ";runtimeRevision=9"), "availability"));
+        assertThat(metric(run(changes), "availability")).isEqualTo(-1);
     }
 }

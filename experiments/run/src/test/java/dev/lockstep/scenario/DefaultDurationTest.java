@@ -69,17 +69,12 @@ class DefaultDurationTest {
     }
 
     @Test
-    void aSetDurationAndAnEarlierRevisionKeepTheirRun() {
+    void aSetDurationIsKept() {
         Scenario read = Scenario.fromYaml(FILE);
 
         assertThat(List.of(
                         with(ScenarioTree.parse(FILE), "duration=1m"),
-                        with(ScenarioTree.of(read.toBuilder().duration(MINUTE).build()), SPEED + "=2"),
-                        with(ScenarioTree.parse(FILE), "runtimeRevision=9"),
-                        with(ScenarioTree.of(read), "runtimeRevision=9"),
-                        read.toBuilder().runtimeRevision(9).build(),
-                        ScenarioTree.parse(FILE).asOfRelease(9).bind(),
-                        ScenarioTree.of(read).asOfRelease(9).bind()))
+                        with(ScenarioTree.of(read.toBuilder().duration(MINUTE).build()), SPEED + "=2")))
                 .extracting(Scenario::duration)
                 .containsOnly(MINUTE);
     }

@@ -4,15 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.protocol.SizedProtocol;
-import dev.lockstep.workload.OpenLoop;
-import dev.lockstep.workload.Rate;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class DefaultRateTest {
     @Test
@@ -21,7 +16,7 @@ class DefaultRateTest {
         for (Protocol<?> protocol : Protocols.all()) {
             double previous = 1_000;
             for (int nodes = 1; nodes <= 5_000; nodes++) {
-                double rate = new DefaultRate(protocol.name(), nodes, 1, RuntimeRevision.LATEST).perSecond();
+                double rate = new DefaultRate(protocol.name(), nodes, 1).perSecond();
                 // at most cubic, and rounding takes up to a tenth
                 double minRatio = nodes <= 7 ? 1 : 0.9 * Math.pow((nodes - 1.0) / nodes, 3);
                 assertThat(rate / previous)
@@ -33,30 +28,10 @@ class DefaultRateTest {
         }
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "pbft, 128, 1000",
-        "pbft, 129, 10",
-        "pbft, 2000, 0.1",
-        "raft, 1024, 1000",
-        "raft, 1025, 40",
-        "gossip, 1025, 90",
-        "rumor, 101, 400",
-        "broadcast, 101, 100"
-    })
-    void revision5KeepsItsRates(String protocol, int nodes, double rate) {
-        Scenario scenario =
-                Scenario.builder(protocol).nodes(nodes).runtimeRevision(5).build();
-
-        assertThat(((OpenLoop) scenario.workload()).rate()).isEqualTo(Rate.steady(rate));
-    }
-
     @Test
-    void theNoteNamesGroupsAndAnEarlierRevision() {
-        assertThat(Scenario.fromYaml("{protocol: pbft, nodes: 1000, groups: 5, runtimeRevision: 5}")
-                        .notes())
-                .anyMatch(note ->
-                        note.contains("nodes=1000 and groups=5 in runtime revision 5 is 5 operations/s in total"));
+    void theNoteNamesGroups() {
+        assertThat(Scenario.fromYaml("{protocol: pbft, nodes: 1000, groups: 5}").notes())
+                .anyMatch(note -> note.contains("nodes=1000 and groups=5 is 5 operations/s in total"));
     }
 
     @Test
@@ -65,7 +40,7 @@ class DefaultRateTest {
 
         assertThatThrownBy(() -> Runner.run(tree.bind(), 1))
                 .hasMessageContainingAll("--set nodes=1000", "--set duration=1m");
-        for (String remedy : List.of("nodes=1000", "duration=1m", "workload.openLoop.rate=1", "runtimeRevision=5")) {
+        for (String remedy : List.of("nodes=1000", "duration=1m", "workload.openLoop.rate=1")) {
             assertThatCode(() -> DefaultWorkload.requireAffordable(
                             tree.with(List.of(remedy)).bind()))
                     .doesNotThrowAnyException();

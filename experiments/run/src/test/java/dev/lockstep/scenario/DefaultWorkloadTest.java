@@ -69,15 +69,6 @@ class DefaultWorkloadTest {
         assertThat(List.of(
                         tree.with(List.of("workload.openLoop.rate=1000", "workload.openLoop.operations.readShare=0.5"))
                                 .bind(),
-                        tree.with(List.of("workload.openLoop.rate=1000", "runtimeRevision=5"))
-                                .bind(),
-                        tree.with(List.of("workload.openLoop.rate=1000"))
-                                .asOfRelease(5)
-                                .bind(),
-                        Scenario.builder("rumor")
-                                .workload(Workloads.openLoop(1_000))
-                                .runtimeRevision(5)
-                                .build(),
                         Scenario.builder("rumor")
                                 .workload(Workloads.openLoop(1_000).withOperations(OperationMix.defaults()))
                                 .build(),

@@ -80,15 +80,10 @@ class FlowControlTest {
         assertThat(result.measures()).doesNotContainKey(STORM);
     }
 
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "{preset: etcd-3.5, flowControl: false}",
-                "{protocol: raft, runtimeRevision: 4, flowControl: true}"
-            })
-    void aSettingThatWouldHaveNoEffectIsRejected(String yaml) {
+    @Test
+    void aSettingThatWouldHaveNoEffectIsRejected() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> Scenario.fromYaml(yaml))
+                .isThrownBy(() -> Scenario.fromYaml("{preset: etcd-3.5, flowControl: false}"))
                 .withMessageContaining("flowControl=")
                 .withMessageContaining("must not be set");
     }

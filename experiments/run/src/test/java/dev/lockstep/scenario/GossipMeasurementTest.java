@@ -90,9 +90,6 @@ class GossipMeasurementTest {
         times.add(8_000_000_000L, false, 1);
         times.add(1_000_000_000L, false, 6);
         assertThat(times.meanSeconds()).isEqualTo(LowerBound.when(true, 2));
-
-        times.useRevision(9);
-        assertThat(times.meanSeconds()).isEqualTo(LowerBound.when(true, 8));
     }
 
     @ParameterizedTest
@@ -103,14 +100,8 @@ class GossipMeasurementTest {
                 "protocol: gossip, nodes: 10 | writeSpreadMedianSeconds",
                 "protocol: gossip, nodes: 20, groups: 2, clients: 2 | writeSpreadP99Seconds"
             })
-    void revision9KeepsTheAgeOfTheOldestItemAsItsBound(String fields, String name) {
-        Number old = Objects.requireNonNull(
-                run(fields + PAUSE + ", runtimeRevision: 9", "rate: 5", 50).get(name));
-        Number latest =
-                Objects.requireNonNull(run(fields + PAUSE, "rate: 5", 50).get(name));
-
-        assertThat(List.of(old, latest)).allMatch(LowerBound.class::isInstance);
-        assertThat(old.doubleValue()).isGreaterThan(latest.doubleValue());
+    void aPercentileOfUnfinishedItemsIsALowerBound(String fields, String name) {
+        assertThat(run(fields + PAUSE, "rate: 5", 50).get(name)).isInstanceOf(LowerBound.class);
     }
 
     @Test

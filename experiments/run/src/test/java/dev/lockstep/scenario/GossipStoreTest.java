@@ -28,7 +28,6 @@ class GossipStoreTest {
                 "clients: 6, nodes: 6, groups: 2 | crash: {disk: LOSE_UNSYNCED, | 0",
                 "clients: 3 | crash: {disk: WIPE, | 1",
                 "options: {persistence: MEMORY} | stop: { | 1",
-                "runtimeRevision: 7 | stop: { | 1"
             })
     void keysSurviveARestartOfAllReplicasIfTheyAreOnDisk(String fields, String fault, double staleShare) {
         RunResult result =
@@ -90,19 +89,18 @@ class GossipStoreTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"gossip, 7, 39680, false", "anti-entropy, 7, 39680, false", "gossip, 8, 50680, true"})
-    void theBoundAndTheUseOfDisksFollowTheRevision(String protocol, int revision, long millis, boolean hasDisk) {
-        Scenario scenario = Scenario.fromYaml(
-                "{protocol: %s, runtimeRevision: %d, nodes: 24, clients: 2, groups: 2}".formatted(protocol, revision));
+    @ValueSource(strings = {"gossip", "anti-entropy"})
+    void theBoundAndTheChecksAllowForDisks(String protocol) {
+        Scenario scenario = Scenario.fromYaml("{protocol: %s, nodes: 24, clients: 2, groups: 2}".formatted(protocol));
 
         assertThat(List.of(scenario.deployment(), Deployment.ofOneGroup(scenario)))
                 .allSatisfy(deployment -> {
                     assertThat(deployment.patience(new Synchrony(Duration.ZERO, Duration.ofMillis(40))))
-                            .hasMillis(millis);
-                    assertThat(deployment.protocol().survivesFailedWrites()).isEqualTo(hasDisk);
+                            .hasMillis(50_680);
+                    assertThat(deployment.protocol().survivesFailedWrites()).isTrue();
                     assertThat(deployment.invariants().stream()
                                     .anyMatch(check -> check.name().equals("keeps-synced-data")))
-                            .isEqualTo(hasDisk);
+                            .isTrue();
                 });
     }
 

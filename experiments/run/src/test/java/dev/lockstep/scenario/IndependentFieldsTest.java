@@ -37,7 +37,6 @@ class IndependentFieldsTest {
         assertThat(scenario.notes()).anyMatch(note -> note.contains("set " + rate + " for another"));
         assertThat(field(scenario.toBuilder().nodes(100).build(), rate).asDouble())
                 .isEqualTo(5);
-        assertThat(field(with(yaml, "runtimeRevision=8"), rate).asDouble()).isEqualTo(1_000);
         assertThat(field(with(yaml, rate + "=290").toBuilder().nodes(100).build(), rate)
                         .asDouble())
                 .isEqualTo(290);
@@ -49,7 +48,6 @@ class IndependentFieldsTest {
             groups: 3, nodes: 9             | 9  | 6
             groups: 20, clients: 40         | 100 | 40
             groups: 3, preset: etcd         | 15 | 6
-            groups: 5, runtimeRevision: 8   | 5  | 5
             groups: 3, faults: [{crash: {at: 1s, node: 14}}] | 15 | 6
             """)
     void aSizeThatIsNotSetFitsTheGroups(String fields, int nodes, int clients) {
@@ -79,12 +77,7 @@ class IndependentFieldsTest {
                 .options(Scenario.builder("raft").build().options());
 
         assertThat(builder.build()).isEqualTo(Scenario.builder("raft").build());
-        assertThat(field(builder.runtimeRevision(8).build(), "network.loss").asDouble())
-                .isEqualTo(0.01);
-        assertThat(builder.runtimeRevision(null)
-                        .options(RaftOptions.class, same -> same)
-                        .build()
-                        .options())
+        assertThat(builder.options(RaftOptions.class, same -> same).build().options())
                 .isEqualTo(Scenario.builder("raft").build().options());
     }
 

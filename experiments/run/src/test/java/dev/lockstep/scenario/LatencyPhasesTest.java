@@ -47,8 +47,6 @@ class LatencyPhasesTest {
 
         assertThat(phases(QUIET, 1, writeThenRead)).isNotEmpty();
         assertThat(phases(QUIET, 1, writeThenRead, "window.from=2s")).isEmpty();
-        assertThat(phases(QUIET, 1, writeThenRead, "window.from=2s", "runtimeRevision=5"))
-                .isNotEmpty();
     }
 
     @Test

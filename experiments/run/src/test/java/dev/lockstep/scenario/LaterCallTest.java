@@ -51,59 +51,49 @@ class LaterCallTest {
         };
     }
 
-    /** Revision 9 keeps nothing. An empty column is a pair that its release rejected. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            # path                                 | value     | later call         | in 8  | now
-            network.loss                           | 0.05      | mesh               | true  | true
-            network.loss                           | 0.05      | mesh of 250us      | true  | true
-            network.loss                           | 0.05      | regions            | true  | true
-            network.loss                           | 0.05      | lan                | true  | false
-            network.loss                           | 0.05      | lan, mesh          | true  | false
-            network.loss                           | 0.05      | loss 0             | true  | false
-            network.loss                           | 0.05      | loss 1%            | false | false
-            network                                | {loss: 0.05} | mesh            | false | false
-            network.ordering                       | DATAGRAM  | loss 0             | true  | true
-            network.bandwidth.rate                 | 100Mbps   | mesh               | true  | true
-            network.bandwidth.rate                 | 100Mbps   | no bandwidth       | true  | false
-            network.topology.mesh.clientDelay      | 9ms       | mesh               | true  | true
-            network.topology.mesh.clientDelay      | 9ms       | regions            |       | false
-            network.topology.mesh.delay            | 9ms       | mesh               | false | false
-            network.topology.mesh.delay            | 9ms       | mesh of 250us      | true  | false
-            network.roundTrip                      | 9ms       | mesh of 250us      |       | false
-            network.topology.regions.names         | [us-east-1] | mesh             |       | false
-            network.topology.regions.names         | [us-east-1] | mesh of 250us    |       | false
-            checks.linearizability                 | true      | recovery           | true  | true
-            checks.linearizability                 | true      | default checks     | true  | false
-            checks.linearizability                 | true      | no linearizability | false | false
-            checks.leaks                           | true      | no leaks           | true  | false
-            disk.fsync                             | 9ms       | default disk       | true  | false
-            options.heartbeatInterval              | 20ms      | pipeline           | true  | true
-            options.heartbeatInterval              | 20ms      | default options    | true  | false
-            options.replication.pipelineEntries    | 4         | pipeline           | false | false
-            workload.openLoop.rate                 | 100       | open 1000          | true  | false
-            workload.openLoop.rate                 | 100       | open 200           | false | false
-            workload.openLoop.operations.readShare | 0.9       | open 200           | true  | true
-            workload.openLoop.operations.readShare | 0.9       | open 1000          | true  | true
-            workload.openLoop.stop                 | 9s        | closed             |       | false
-            workload.closedLoop.joinOver           | 1s        | closed             | true  | true
-            workload.closedLoop.outstanding        | 4         | open 1000          |       | false
+            # path                                 | value     | later call         | kept
+            network.loss                           | 0.05      | mesh               | true
+            network.loss                           | 0.05      | mesh of 250us      | true
+            network.loss                           | 0.05      | regions            | true
+            network.loss                           | 0.05      | lan                | false
+            network.loss                           | 0.05      | lan, mesh          | false
+            network.loss                           | 0.05      | loss 0             | false
+            network.loss                           | 0.05      | loss 1%            | false
+            network                                | {loss: 0.05} | mesh            | false
+            network.ordering                       | DATAGRAM  | loss 0             | true
+            network.bandwidth.rate                 | 100Mbps   | mesh               | true
+            network.bandwidth.rate                 | 100Mbps   | no bandwidth       | false
+            network.topology.mesh.clientDelay      | 9ms       | mesh               | true
+            network.topology.mesh.clientDelay      | 9ms       | regions            | false
+            network.topology.mesh.delay            | 9ms       | mesh               | false
+            network.topology.mesh.delay            | 9ms       | mesh of 250us      | false
+            network.roundTrip                      | 9ms       | mesh of 250us      | false
+            network.topology.regions.names         | [us-east-1] | mesh             | false
+            network.topology.regions.names         | [us-east-1] | mesh of 250us    | false
+            checks.linearizability                 | true      | recovery           | true
+            checks.linearizability                 | true      | default checks     | false
+            checks.linearizability                 | true      | no linearizability | false
+            checks.leaks                           | true      | no leaks           | false
+            disk.fsync                             | 9ms       | default disk       | false
+            options.heartbeatInterval              | 20ms      | pipeline           | true
+            options.heartbeatInterval              | 20ms      | default options    | false
+            options.replication.pipelineEntries    | 4         | pipeline           | false
+            workload.openLoop.rate                 | 100       | open 1000          | false
+            workload.openLoop.rate                 | 100       | open 200           | false
+            workload.openLoop.operations.readShare | 0.9       | open 200           | true
+            workload.openLoop.operations.readShare | 0.9       | open 1000          | true
+            workload.openLoop.stop                 | 9s        | closed             | false
+            workload.closedLoop.joinOver           | 1s        | closed             | true
+            workload.closedLoop.outstanding        | 4         | open 1000          | false
             """)
-    void eachRevisionHasItsRuleAndANoteSaysWhichCallApplied(
-            String path, String value, String later, Boolean isKeptIn8, boolean isKept) {
-        assertOutcome(path, value, later, 10, isKept);
-        assertOutcome(path, value, later, 9, false);
-        if (isKeptIn8 != null) {
-            assertOutcome(path, value, later, 8, isKeptIn8);
-        }
-    }
+    void aLaterCallReplacesOnlyWhatItSetsAndANoteSaysWhichApplied(
+            String path, String value, String later, boolean isKept) {
+        Scenario scenario = call(raft().set(path, value), later).build();
+        ScenarioBuilder alone = call(raft(), later);
 
-    private static void assertOutcome(String path, String value, String later, int revision, boolean isKept) {
-        Scenario scenario =
-                call(raft().set(path, value), later).runtimeRevision(revision).build();
-        ScenarioBuilder alone = call(raft(), later).runtimeRevision(revision);
-
-        assertThat(scenario).as("revision %d", revision).isEqualTo((isKept ? alone.set(path, value) : alone).build());
+        assertThat(scenario).isEqualTo((isKept ? alone.set(path, value) : alone).build());
         assertThat(scenario.notes())
                 .filteredOn(note -> note.contains("the later"))
                 .singleElement()

@@ -74,7 +74,6 @@ class LinkLimitsTest {
                 "protocol: raft | udp | transport=DATAGRAM must not be set with protocol=raft, which uses only streams",
                 "protocol: pbft, network: {ordering: DATAGRAM} | tcp | only datagrams (UDP) with network.ordering=DATAGRAM",
                 "protocol: swim | udp | set network.ordering=DATAGRAM",
-                "preset: memberlist-lan, runtimeRevision: 5 | udp | runtimeRevision=5",
                 "protocol: raft | sctp | transport=sctp"
             })
     void anUnusedTransportIsRejected(String fields, String transport, String message) {

@@ -33,7 +33,6 @@ class MeasurementWindowTest {
             workload.openLoop.rate=0.05; duration=42s; clients=3 | operationsPerSecond | 0.05
             workload.openLoop.rate=0.05; duration=70s; clients=3; window={from: 21s, until: 61s} | operationsPerSecond | 0.05
             workload.openLoop.rate=0.05; duration=60s; faults=[pause: {node: 0, at: 30s}] | operationsPerSecond | 0.025
-            workload.openLoop.rate=0.05; duration=60s; runtimeRevision=8 | operationsPerSecond | 0.0345
             network.topology.mesh.delay=400ms | succeededShare | 1
             faults=[pause: {node: 0, at: 1100ms, lasts: 500ms}] | latencyMaxMillis | 505
             faults=[pause: {node: 0, at: 1100ms, lasts: 500ms}]; workload={closedLoop: {outstanding: 1}} | latencyMaxMillis | 503

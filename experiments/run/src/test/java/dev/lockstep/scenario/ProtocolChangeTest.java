@@ -44,17 +44,6 @@ class ProtocolChangeTest {
     }
 
     @Test
-    void defaultsOverrideAnAssignedPresetInRevision7() {
-        ScenarioTree raft = ScenarioTree.of(Scenario.builder("raft").build());
-        String path = "options.persistence";
-
-        assertThat(raft.with(List.of("preset=etcd", "runtimeRevision=7")).valueOf(path))
-                .isEqualTo(raft.asOfRelease(7).with(List.of("preset=etcd")).valueOf(path))
-                .isEqualTo(raft.valueOf(path))
-                .isNotEqualTo(raft.with(List.of("preset=etcd")).valueOf(path));
-    }
-
-    @Test
     void aVariantGetsTheOptionsThatWereSetAndKeepsItsOtherDefaults() {
         Scenario gossip = changed("{protocol: anti-entropy, options: {period: 100ms}}", "protocol=gossip");
 
@@ -129,16 +118,5 @@ class ProtocolChangeTest {
 
         assertThat(changed(etcd, "protocol=raft")).isEqualTo(Scenario.fromYaml(etcd));
         assertThatThrownBy(() -> changed(etcd, "protocol=pbft")).hasMessageContaining("all options of raft");
-    }
-
-    @Test
-    void aSweepOfAnEarlierReleaseKeepsItsCellsAndSaysWhatTheyLack() {
-        Scenario cell = ScenarioTree.parse("{protocol: anti-entropy, options: {period: 100ms}}")
-                .asOfRelease(7)
-                .with(List.of("options.fanOut=3", "protocol=gossip"))
-                .bind();
-
-        assertThat(cell.options()).isEqualTo(Protocols.named("gossip").defaultOptions());
-        assertThat(ProtocolChange.note(cell).orElseThrow()).endsWith("options.period, options.fanOut");
     }
 }

@@ -177,8 +177,6 @@ class RunnerTest {
                 .duration(Duration.ofSeconds(3))
                 .build();
         assertThat(Runner.run(echo, 42).fingerprint()).isEqualTo("c477d1c3b659fb7e");
-        assertThat(Runner.run(echo.toBuilder().runtimeRevision(6).build(), 42).fingerprint())
-                .isEqualTo("a3f79aad59d8a8b6");
     }
 
     private static ObjectNode withoutTimes(RunResult result) {

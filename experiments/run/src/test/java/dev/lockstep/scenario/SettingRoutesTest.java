@@ -132,8 +132,8 @@ class SettingRoutesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"workload.valueSize, 9B, 0.5", "workload.readShare, 0, 0", "runtimeRevision, 9, 0"})
-    void theReadShareFollowsTheProtocolUntilItIsSetOrPinned(String path, String value, double expected) {
+    @CsvSource({"workload.valueSize, 9B, 0.5", "workload.readShare, 0, 0"})
+    void theReadShareFollowsTheProtocolUntilItIsSet(String path, String value, double expected) {
         Scenario built = Scenario.builder("rumor")
                 .workload(Workloads.openLoop(50))
                 .set(path, value)

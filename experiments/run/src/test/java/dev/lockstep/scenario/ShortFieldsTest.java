@@ -22,7 +22,7 @@ class ShortFieldsTest {
     private static final List<String> BASES = List.of(
             "protocol: raft",
             "protocol: pbft, nodes: 13",
-            "protocol: gossip, runtimeRevision: 8",
+            "protocol: gossip",
             "preset: etcd",
             "preset: memberlist-lan",
             "protocol: raft, network: {topology: {mesh: {delay: 3ms, clientDelay: 1ms}}}, workload: {openLoop: {rate: 9, operations: YCSB_A}}");

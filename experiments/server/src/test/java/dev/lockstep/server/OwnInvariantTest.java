@@ -143,17 +143,14 @@ final class OwnInvariantTest {
 
     @Tag("full")
     @Test
-    void onlyRevisionSixGeneratesTriggersThatHitOtherNodes() {
-        assertThat(victims("runtimeRevision=6")).contains("self", "peer", "0", "1");
-        assertThat(victims("runtimeRevision=5")).containsOnly("self");
-    }
-
-    private static Stream<String> victims(String revision) {
-        return generated(revision)
+    void generatedTriggersAlsoHitOtherNodes() {
+        Stream<String> victims = generated()
                 .flatMap(run -> run.faults().faults().stream())
                 .flatMap(fault -> fault instanceof Trigger trigger ? trigger.inject().stream() : Stream.empty())
                 .map(fault -> fault.targets().get(0))
                 .map(target -> target.isRole() ? target.toString() : String.valueOf(target.id()));
+
+        assertThat(victims).contains("self", "peer", "0", "1");
     }
 
     @Test

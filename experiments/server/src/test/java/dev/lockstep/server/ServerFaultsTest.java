@@ -122,21 +122,10 @@ final class ServerFaultsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"{node: leader, at: 1s, restartAfter: 1s}", "{nodes: [0, 1], at: 1s}"})
-    void withoutSocketsAKillIsACrashThatKeepsTheDisk(String fields) {
-        // in later revisions, clients notice a kill
-        assertKillIsCrash(fields, "runtimeRevision=6");
-    }
-
-    @ParameterizedTest
     @ValueSource(strings = {"{node: leader, at: 2s, restartAfter: 500ms}", "{nodes: [0, 1], at: 2s}"})
     void withoutSocketsOnlyClientsCanTellAKillFromACrash(String fields) {
-        assertKillIsCrash(fields, "clients=0");
-    }
-
-    private static void assertKillIsCrash(String fields, String assignment) {
-        RunResult killed = run(RAFT, "faults=[kill: " + fields + "]", "checks.recovery=500ms", assignment);
-        RunResult crashed = run(RAFT, "faults=[crash: " + fields + "]", "checks.recovery=500ms", assignment);
+        RunResult killed = run(RAFT, "faults=[kill: " + fields + "]", "checks.recovery=500ms", "clients=0");
+        RunResult crashed = run(RAFT, "faults=[crash: " + fields + "]", "checks.recovery=500ms", "clients=0");
 
         assertThat(killed.fingerprint()).isEqualTo(crashed.fingerprint());
         assertThat(killed.verdicts()).isEqualTo(crashed.verdicts());

@@ -128,6 +128,5 @@ final class ServerLaunchTest {
                 .anyMatch(
                         error -> error.matches(
                                 "abandoned: IOException \\(status 404 at \\d+, caused by IllegalStateException: x{120}\\.{3}\\)"));
-        assertThat(Runner.run(scenario("runtimeRevision=4"), 1).errors()).containsOnlyKeys("abandoned: IOException");
     }
 }

@@ -236,19 +236,17 @@ final class ServerProtocolTest {
         assertThat(violation(lost).facts().rule()).isEqualTo("write-lost");
     }
 
-    @ParameterizedTest
-    @CsvSource({"5, PASSED", "4, UNDECIDED"})
-    void theFinalPhaseLastsUntilAllKeysAreRead(int revision, CheckStatus status) {
+    @Test
+    void theFinalPhaseLastsUntilAllKeysAreRead() {
         RunResult result = Runner.run(
                 toy(
-                        "runtimeRevision=" + revision,
                         "nodes=1",
                         "duration=20s",
                         "network.topology.mesh.delay=20ms",
                         "workload.closedLoop.operations.keys.count=1000"),
                 1);
 
-        assertThat(check(result, "final-reads").status()).isEqualTo(status);
+        assertThat(check(result, "final-reads").status()).isEqualTo(CheckStatus.PASSED);
     }
 
     @ParameterizedTest

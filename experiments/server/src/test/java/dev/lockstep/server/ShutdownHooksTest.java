@@ -54,11 +54,6 @@ final class ShutdownHooksTest {
     }
 
     @Test
-    void aStopOfAnEarlierRevisionRunsNoHook() {
-        assertThat(run("exitWhenStopped", STOP, "runtimeRevision=3").lines()).isEmpty();
-    }
-
-    @Test
     void aToleratedExitRunsTheHooksButAHaltDoesNot() {
         String supervised = "checks={nodeFailures: CRASH, restartFailedAfter: 1s}";
 

@@ -115,13 +115,6 @@ final class UpgradeTest {
     }
 
     @Test
-    void revisionThreeNeverReplacesAFile() {
-        Scenario scenario = upgrade("runtimeRevision=3", "overrides.0.options={files: {config: new}}");
-
-        assertThat(LoggedRun.of(scenario).lines()).containsExactly(".db a old", ".db a old+");
-    }
-
-    @Test
     void aResourceIsReplacedOnlyWhenAnOverrideChangesIt() throws IOException {
         Path resources = Files.createDirectory(directory.resolve("resources"));
         Files.writeString(resources.resolve("first"), "old");

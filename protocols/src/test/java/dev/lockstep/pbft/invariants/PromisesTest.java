@@ -100,18 +100,6 @@ class PromisesTest {
                 .hasMessageContaining("starts from checkpoint 4");
     }
 
-    @Test
-    void aReplicaOfAnOldRevisionNeedOnlyStayWithinItsWatermarks() {
-        Watermarks watermarks = new Watermarks(4, new FaultyReplicas(Quorums.of(4)));
-        watermarks.checkPromise(3, restart(List.of(), List.of()));
-        watermarks.checkPromise(3, new PromiseEvent.IgnoresViewCheckpoint());
-        watermarks.check(3, new PbftEvent.ViewEntered(1, 4, List.of()));
-
-        watermarks.check(3, new PbftEvent.Accepted(1, 4, Batch.NULL));
-        assertThatThrownBy(() -> watermarks.check(3, new PbftEvent.Accepted(1, 9, Batch.NULL)))
-                .hasMessageContaining("outside its watermarks");
-    }
-
     private static PromiseEvent restart(List<Prepared> p, List<PrePrepared> q) {
         return new PromiseEvent.LogRecovered(0, 0, 0, 8, 0, p, q);
     }

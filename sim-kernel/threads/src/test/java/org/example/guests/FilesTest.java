@@ -5,19 +5,16 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.DSYNC;
 import static java.nio.file.StandardOpenOption.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.host.CostModel;
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.host.DiskModel;
 import dev.lockstep.hosting.LogLine;
-import dev.lockstep.hosting.UnsupportedGuestException;
 import dev.lockstep.random.Distribution;
 import dev.lockstep.threads.GuestProgram;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.File;
-import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileNotFoundException;
 import java.io.FileOutputStream;
@@ -31,21 +28,16 @@ import java.io.PrintWriter;
 import java.io.RandomAccessFile;
 import java.io.Writer;
 import java.nio.ByteBuffer;
-import java.nio.channels.AsynchronousFileChannel;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.Paths;
-import java.util.Formatter;
 import java.util.List;
-import java.util.Locale;
-import java.util.Scanner;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -313,56 +305,6 @@ class FilesTest {
                         "abcdefghinull false",
                         "/y",
                         "missing (No such file or directory)");
-        assertThat(directory).isEmptyDirectory();
-    }
-
-    static final class LeavesTheSimulation extends Script {
-        private final String way;
-        private final String name;
-
-        LeavesTheSimulation(String way, String name) {
-            this.way = way;
-            this.name = name;
-        }
-
-        @Override
-        void run() throws Exception {
-            Path path = Files.createFile(Path.of("file"));
-            say(
-                    switch (way) {
-                        case "Formatter" -> new Formatter(name, UTF_8, Locale.ROOT);
-                        case "Scanner" -> new Scanner(new File(name), UTF_8);
-                        case "ZipFile" -> new ZipFile(name);
-                        case "AsynchronousFileChannel" -> AsynchronousFileChannel.open(path);
-                        case "newWatchService" -> path.getFileSystem().newWatchService();
-                        case "createSymbolicLink" -> Files.createSymbolicLink(Path.of("link"), path);
-                        default -> new FileInputStream(FileDescriptor.in).read();
-                    });
-        }
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "Formatter",
-        "Scanner",
-        "ZipFile",
-        "AsynchronousFileChannel",
-        "newWatchService",
-        "createSymbolicLink",
-        "FileDescriptor"
-    })
-    void whatTheFourthRevisionDoesNotSimulateIsRejectedByName(String way, @TempDir Path directory) {
-        assertThatThrownBy(() -> new Stage(
-                                1,
-                                GuestProgram.of(
-                                        LeavesTheSimulation.class,
-                                        way,
-                                        directory.resolve("real").toString()),
-                                1,
-                                4)
-                        .run())
-                .isInstanceOf(UnsupportedGuestException.class)
-                .hasMessageContainingAll(way, "LeavesTheSimulation.run(FilesTest.java:");
         assertThat(directory).isEmptyDirectory();
     }
 

@@ -195,7 +195,7 @@ final class GoldenGuests {
         }
     }
 
-    /** Uses the random numbers, identity hashes and other parts of the JDK that depend on the revision, then exits. */
+    /** Uses the random numbers, identity hashes and other parts of the JDK that the runtime replaces, then exits. */
     static final class Environment extends Script {
         @Override
         void run() throws Exception {

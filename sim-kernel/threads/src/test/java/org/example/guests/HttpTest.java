@@ -25,8 +25,6 @@ import java.net.URLConnection;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.channels.AsynchronousSocketChannel;
-import java.nio.channels.Pipe;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
@@ -178,29 +176,18 @@ class HttpTest {
         assertThat(HttpURLConnection.getFollowRedirects()).isTrue();
     }
 
-    static final class Uses extends Script {
-        private final String what;
+    static final class Authenticates extends Script {
+        private final String scheme;
 
-        Uses(String what) {
-            this.what = what;
+        Authenticates(String scheme) {
+            this.scheme = scheme;
         }
 
         @Override
         void run() throws IOException {
-            switch (what) {
-                case "client" -> say(HttpClient.newBuilder());
-                case "server" -> HttpServer.create();
-                case "url" -> URI.create("http://localhost").toURL().openConnection();
-                case "pipe" -> Pipe.open();
-                case "async" -> AsynchronousSocketChannel.open();
-                default -> authenticate();
-            }
-        }
-
-        private void authenticate() throws IOException {
             HttpServer server = HttpServer.create(new InetSocketAddress(PORT), 0);
             server.createContext("/", exchange -> {
-                exchange.getResponseHeaders().add("WWW-Authenticate", what);
+                exchange.getResponseHeaders().add("WWW-Authenticate", scheme);
                 exchange.sendResponseHeaders(401, -1);
             });
             server.start();
@@ -219,23 +206,9 @@ class HttpTest {
     @ParameterizedTest
     @CsvSource({"NTLM, com.sun.security.ntlm.Client|native code .*NTLMAuthentication", "Negotiate, Kerberos"})
     void authenticationThatWouldLeaveTheSimulationIsRejected(String scheme, String reason) {
-        assertThatThrownBy(() -> Stage.run(Uses.class, scheme))
+        assertThatThrownBy(() -> Stage.run(Authenticates.class, scheme))
                 .isInstanceOf(UnsupportedGuestException.class)
                 .hasMessageFindingMatch(reason);
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "client, HttpClient.newBuilder",
-        "server, HttpServer.create",
-        "url, URL.openConnection",
-        "pipe, Pipe.open",
-        "async, AsynchronousSocketChannel.open"
-    })
-    void olderRevisionsStillReject(String what, String call) {
-        assertThatThrownBy(() -> new Stage(1, GuestProgram.of(Uses.class, what), 1, 4).run())
-                .isInstanceOf(UnsupportedGuestException.class)
-                .hasMessageContaining(call);
     }
 
     /** Runs long enough for idle connections and threads to time out. */

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.Lists;
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.hosting.LogLine;
-import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.threads.GuestProgram;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -239,25 +238,6 @@ class IsolationTest {
             assertThat(stage.said).containsOnlyOnce(lines.get(0), lines.get(5));
         }
         assertThat(stage.said).hasSize(4 * 7);
-    }
-
-    @Test
-    void theFourthRevisionKeepsItsOrderOfImmutableCollections() {
-        assertThat(new Stage(1, GuestProgram.of(Hashes.class), 1, 4).run().said)
-                .startsWith("[a, d, e, c, b] {a=1, c=3, b=2} [RED, CYAN, BLACK, BLUE, GREEN, WHITE]");
-    }
-
-    @Test
-    void theFirstRevisionKeepsItsHashes() {
-        assertThat(new Stage(1, GuestProgram.of(Hashes.class), 1, RuntimeRevision.FIRST).run().said)
-                .containsExactly(
-                        "[a, b, c, d, e] {a=1, b=2, c=3} [RED, GREEN, BLUE, CYAN, BLACK, WHITE]",
-                        "[RED, WHITE, BLUE, BLACK, CYAN, GREEN]",
-                        "[RED, WHITE, BLUE, BLACK, CYAN, GREEN]",
-                        "[RED, WHITE, BLUE, BLACK, CYAN, GREEN]",
-                        "[GREEN, BLUE, RED, WHITE, CYAN, BLACK]",
-                        "1834767014 1197771733 1749843958 69489388",
-                        "[5, 0, 2, 4, 1, 3]");
     }
 
     static final class UsesHashMap extends Script {

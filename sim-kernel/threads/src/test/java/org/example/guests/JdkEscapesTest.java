@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.security.auth.login.ConfigFile;
 import dev.lockstep.hosting.UnsupportedGuestException;
-import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.threads.GuestProgram;
 import java.awt.Point;
 import java.io.ByteArrayInputStream;
@@ -305,14 +304,6 @@ class JdkEscapesTest {
         Stage.run(Calls.class, "point");
 
         assertThat(InetAddress.getByName("LOCALhost").isLoopbackAddress()).isTrue();
-    }
-
-    @ParameterizedTest
-    @CsvSource({"desktop, 1", "gss, true"})
-    void anEarlierRevisionHasNoNewRejections(String call, String said) {
-        Stage stage = new Stage(1, GuestProgram.of(Calls.class, call), 1, RuntimeRevision.FIRST);
-
-        assertThat(stage.run().said).containsExactly(said);
     }
 
     /** Stands for a library that was compiled with access to the JDK's internal packages. */

@@ -2,9 +2,7 @@ package org.example.guests;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lockstep.hosting.UnsupportedGuestException;
 import dev.lockstep.threads.GuestProgram;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -219,14 +217,8 @@ class JdkFeaturesTest {
 
         assertThat(Stage.run(OpensUrl.class, real).said).containsExactly("not found");
         assertThat(Stage.run(OpensUrl.class, "file:/own%20file").said).containsExactly("own");
-        for (String resource : List.of(inDirectory, inJar)) {
-            GuestProgram program = GuestProgram.of(OpensUrl.class, resource);
-            assertThat(new Stage(1, program, 1, 4).run().said).hasSize(1).doesNotContain("not found");
-        }
         assertThat(Stage.run(OpensUrl.class, inDirectory).said).containsExactly("not found");
-        assertThatThrownBy(() -> new Stage(1, GuestProgram.of(OpensUrl.class, "jar:" + real + "!/entry"), 1, 4).run())
-                .isInstanceOf(UnsupportedGuestException.class)
-                .hasMessageContaining("not a resource of the class path");
+        assertThat(Stage.run(OpensUrl.class, inJar).said).hasSize(1).doesNotContain("not found");
     }
 
     static final class ReadsVersion extends Script {

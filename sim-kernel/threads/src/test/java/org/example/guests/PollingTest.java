@@ -154,11 +154,6 @@ class PollingTest {
         assertThatThrownBy(() -> Stage.run(1, server)).hasMessageContaining("spins for more than 10 ms");
     }
 
-    @Test
-    void pollingIsALivelockInEarlierRevisions() {
-        assertThatThrownBy(() -> new Stage(1, program("read"), 1, 4).run()).hasMessageContaining("spins for more than");
-    }
-
     static final class Retries extends Script {
         private final int threads;
         private final int timeoutMillis;
@@ -193,10 +188,8 @@ class PollingTest {
     }
 
     @Test
-    void aBusyRetryReachesItsTimeoutExceptInEarlierRevisions() {
+    void aBusyRetryReachesItsTimeout() {
         assertThat(Stage.run(1, retries(1, 100)).timed).containsExactly("100ms timeout");
-        assertThatThrownBy(() -> new Stage(1, retries(1, 100), 1, 5).run())
-                .hasMessageContaining("spins for more than 10 ms");
     }
 
     @Test

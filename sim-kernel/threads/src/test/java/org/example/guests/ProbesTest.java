@@ -35,7 +35,6 @@ import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A feature that servers probe fails as on a machine that lacks it, and is a gap only if that ends the process. */
 class ProbesTest {
@@ -106,13 +105,6 @@ class ProbesTest {
         assertThatThrownBy(() -> Stage.run(Probes.class, feature, false))
                 .isInstanceOf(UnsupportedGuestException.class)
                 .hasMessageContainingAll("cannot be simulated", "Probes.probe(ProbesTest.java:");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"sctp", "reflection", "direct"})
-    void anOlderRevisionStillEndsTheRun(String feature) {
-        assertThatThrownBy(() -> new Stage(1, GuestProgram.of(Probes.class, feature, true), 1, 4).run())
-                .isInstanceOf(UnsupportedGuestException.class);
     }
 
     static final class Asks extends Script {

@@ -63,7 +63,6 @@ class ProcessTest {
         assertThat(names).map(name -> name.substring(0, name.indexOf('@'))).doesNotHaveDuplicates();
         assertThat(new Stage(1, program, 2).run().said).isEqualTo(names);
         assertThat(new Stage(2, program, 2).run().said).doesNotContainAnyElementsOf(names);
-        assertThat(new Stage(1, program, 1, 4).run().said).containsExactly("1@node-0");
     }
 
     static final class CreatesJmxAddress extends Script {

@@ -31,11 +31,4 @@ class SelectorOrderTest {
         assertThat(Stage.run(1, program).said).hasSize(2).isEqualTo(orders);
         assertThat(Stage.run(2, program).said).doesNotContainAnyElementsOf(orders);
     }
-
-    @Test
-    void anEarlierRevisionKeepsTheOrderOfRegistration() {
-        Stage stage = new Stage(1, GuestProgram.of(Selects.class), 1, 4);
-
-        assertThat(stage.run().said).containsOnly("[0, 1, 2, 3, 4, 5, 6, 7]");
-    }
 }

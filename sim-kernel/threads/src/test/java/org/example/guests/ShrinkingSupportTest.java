@@ -12,8 +12,6 @@ import org.junit.jupiter.api.Test;
 
 /** What shrinking needs from the thread runtime: choices that survive removals, and exits that can be distinguished. */
 class ShrinkingSupportTest {
-    private static final int KEYED_REVISION = 3;
-
     /** Starts some unrelated threads, then a race at 1 s, and samples a random number at 2 s. */
     static final class Race extends Script {
         private final int unrelated;
@@ -38,22 +36,17 @@ class ShrinkingSupportTest {
 
     @Test
     void unrelatedThreadsChangeNeitherTheScheduleNorRandomNumbers() {
-        assertThat(race(1, 5, KEYED_REVISION).run().said)
-                .hasSize(9)
-                .isEqualTo(race(1, 0, KEYED_REVISION).run().said);
-        assertThat(race(1, 5, 2).run().said).isNotEqualTo(race(1, 0, 2).run().said);
+        assertThat(race(1, 5).run().said).hasSize(9).isEqualTo(race(1, 0).run().said);
     }
 
     @Test
     void theScheduleDependsOnTheSeedButNotOnEarlierRestarts() {
-        Stage restarted = race(1, 0, KEYED_REVISION);
+        Stage restarted = race(1, 0);
         restarted.simulation.runUntil(500_000_000);
         restarted.simulation.crash(0, DiskFate.KEEP);
         restarted.simulation.restart(0);
 
-        assertThat(order(restarted))
-                .isEqualTo(order(race(1, 0, KEYED_REVISION)))
-                .isNotEqualTo(order(race(2, 0, KEYED_REVISION)));
+        assertThat(order(restarted)).isEqualTo(order(race(1, 0))).isNotEqualTo(order(race(2, 0)));
     }
 
     static final class Exits extends Script {
@@ -97,8 +90,8 @@ class ShrinkingSupportTest {
                 .site();
     }
 
-    private static Stage race(long seed, int unrelated, int revision) {
-        return new Stage(seed, GuestProgram.of(Race.class, unrelated), 1, revision);
+    private static Stage race(long seed, int unrelated) {
+        return new Stage(seed, GuestProgram.of(Race.class, unrelated), 1);
     }
 
     private static List<String> order(Stage stage) {

@@ -207,7 +207,6 @@ class SystemFilesTest {
         assertThat(new Stage(1, program, 2).run().said).isEqualTo(orders);
         orders.addAll(new Stage(2, program, 2).run().said);
         assertThat(orders).hasSize(4).doesNotHaveDuplicates().doesNotContain("reordered", "abcdefghijkl");
-        assertThat(new Stage(1, program, 1, 4).run().said).containsExactly("abcdefghijkl");
     }
 
     static final class KeepsLinks extends Script {

@@ -345,10 +345,8 @@ class TcpFaultsTest {
         }
     }
 
-    @ParameterizedTest
-    @CsvSource({"3, 0", "4, 200"})
-    void loopbackHasALatencyOnlyFromTheFourthRevision(int revision, String roundTripMicros) {
-        assertThat(new Stage(1, GuestProgram.of(ConnectsToItself.class), 1, revision).run().said)
-                .containsExactly(roundTripMicros);
+    @Test
+    void loopbackHasALatency() {
+        assertThat(Stage.run(ConnectsToItself.class).said).containsExactly("200");
     }
 }

@@ -50,13 +50,11 @@ class PayloadsTest {
     }
 
     @Test
-    void olderRevisionsAndTheOptionTurnPayloadsOff() {
+    void theOptionTurnsPayloadsOff() {
         Scenario latest = writes("protocol: raft", 1, 100, 1);
 
         assertThat(RealRun.payloadsOf(latest, IN_MEMORY).mode()).isEqualTo(PayloadMode.COPIED);
         assertThat(RealRun.payloadsOf(latest, IN_MEMORY.withPayloads(false))).isEqualTo(PayloadPlan.NONE);
-        assertThat(RealRun.payloadsOf(writes("protocol: raft, runtimeRevision: 8", 1, 100, 1), IN_MEMORY))
-                .isEqualTo(PayloadPlan.NONE);
     }
 
     @Test
@@ -117,12 +115,12 @@ class PayloadsTest {
     @Tag("full")
     @Test
     void unmodifiedRecordsCountAsMissingInARunWithoutPayloads() {
-        RealResult result = run(Scenario.fromYaml("""
+        Scenario scenario = Scenario.fromYaml("""
                 protocol: raft
-                runtimeRevision: 8
                 duration: 2s
                 workload: {openLoop: {rate: 1, operations: {readShare: 1, valueSize: 10kB, keys: {count: 1000}, preloaded: true}}}
-                """));
+                """);
+        RealResult result = new RealRun(scenario, 1, IN_MEMORY.withPayloads(false), Duration.ZERO).execute();
 
         assertThat(result.caveats()).extracting(RunNote::kind).contains(RunNote.Kind.OMITTED_PAYLOADS);
         assertThat(bytes(result, ResourceValues.HEAP_PER_REPLICA)

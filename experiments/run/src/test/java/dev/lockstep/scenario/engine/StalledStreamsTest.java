@@ -24,7 +24,6 @@ final class StalledStreamsTest {
             })
     void theCompactFormOfACutStreamDoesNotChangeARun(String protocol, String network, String fingerprint) {
         Scenario scenario = Scenario.fromYaml("""
-                runtimeRevision: 6
                 protocol: %s
                 nodes: 10
                 duration: 12s

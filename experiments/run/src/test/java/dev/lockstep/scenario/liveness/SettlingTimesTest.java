@@ -29,8 +29,7 @@ class SettlingTimesTest {
 
     @Test
     void episodesGiveTheSameTimesAsTheWholePlan() {
-        Scenario scenario =
-                Scenario.fromYaml("{protocol: raft, runtimeRevision: 4, duration: 1h, faults: [" + faults() + "]}");
+        Scenario scenario = Scenario.fromYaml("{protocol: raft, duration: 1h, faults: [" + faults() + "]}");
         Slowdowns slowdowns = new Slowdowns(scenario);
         SettlingTimes times = new SettlingTimes(scenario.faults(), SETTLING, slowdowns);
         FaultEnds ends = new FaultEnds(scenario.faults());
