@@ -81,6 +81,7 @@ public final class LoadPeriods {
             // the last arrival is followed by the mean interval, like every other
             List<TraceRow> rows = trace.rows();
             long lastNanos = rows.get(rows.size() - 1).atNanos();
+            long spanNanos = lastNanos - rows.get(0).atNanos();
             long instants = 1
                     + IntStream.range(1, rows.size())
                             .filter(row ->
@@ -88,7 +89,7 @@ public final class LoadPeriods {
                             .count();
             return instants == 1
                     ? stopNanos
-                    : Math.min(stopNanos, trace.start().toNanos() + lastNanos + lastNanos / (instants - 1));
+                    : Math.min(stopNanos, trace.start().toNanos() + lastNanos + spanNanos / (instants - 1));
         }
         return stopNanos;
     }

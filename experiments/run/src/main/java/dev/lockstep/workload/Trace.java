@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param csv an inline CSV table or the name of a CSV file. A file is read on construction, so that the value is
  *     self-contained and a run does not depend on it. The header must have a time column: {@code at_s} for seconds from
- *     the start of the workload, another unit such as {@code at_ms}, or dates or Unix times, which are relative to the
- *     earliest row. Optional columns are {@code client} (zero-based), {@code kind} (get, put, append, delete or cas),
+ *     the start of the workload, another unit such as {@code at_ms}, or {@code time}. That column, dates and Unix times
+ *     count from the earliest row. Optional columns are {@code client} (zero-based), {@code kind} (get, put, append, delete or cas),
  *     {@code key}, {@code bytes} (the value size) and {@code op_count} (a repeat count).
  *     Missing fields are sampled from {@code operations}, except that
  *     clients are assigned round-robin and a write with only a key is a put. See {@link dev.lockstep.data.Table} for

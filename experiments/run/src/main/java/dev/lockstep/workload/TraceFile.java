@@ -20,7 +20,11 @@ import org.jspecify.annotations.Nullable;
 /** Parses the CSV of a {@link Trace}. */
 final class TraceFile {
 
-    private static final List<String> AT = List.of("at", "time", "timestamp", "datetime");
+    private static final List<String> AT = List.of(TraceTimes.AT, "time", "timestamp", "datetime");
+
+    /** The time column of CacheLib's traces. */
+    private static final String OP_TIME = "op_time";
+
     private static final List<String> CLIENT = List.of("client", "client_id");
     private static final List<String> KIND = List.of("kind", "operation", "op", "type", "command", "method");
     private static final List<String> KEY = List.of("key");
@@ -74,9 +78,9 @@ final class TraceFile {
                 text,
                 (columns, below) -> columns.stream()
                         .anyMatch(column ->
-                                AT.contains(column.base()) || column.base().equals(TraceTimes.OP_TIME)),
+                                AT.contains(column.base()) || column.base().equals(OP_TIME)),
                 rule);
-        Column at = table.column(table.column(AT) == null ? List.of(TraceTimes.OP_TIME) : AT);
+        Column at = table.column(table.column(AT) == null ? List.of(OP_TIME) : AT);
         if (at == null) {
             throw table.invalidHeader(rule);
         }

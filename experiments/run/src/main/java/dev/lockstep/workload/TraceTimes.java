@@ -16,13 +16,13 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses the time column of a trace. The format is inferred from the whole column: plain numbers are relative to the
- * start of the workload, while dates and Unix times are relative to the earliest row.
+ * Parses the time column of a trace. Plain numbers in a column named {@code at} count from the start of the workload.
+ * All other times come from a clock with an arbitrary origin, and count from the earliest row.
  */
 final class TraceTimes {
 
-    /** The time column of CacheLib's traces, whose clock has an arbitrary origin. */
-    static final String OP_TIME = "op_time";
+    /** The only name, apart from its unit, that states the origin of a column. */
+    static final String AT = "at";
 
     private static final long SECOND = 1_000_000_000;
     /** The threshold for Unix times: the year 2001 as a timestamp, but an implausible 31 years as an offset. */
@@ -113,7 +113,7 @@ final class TraceTimes {
         if (areDates) {
             unit = BigDecimal.ONE;
             zero = from;
-        } else if (from.signum() < 0) {
+        } else if (from.signum() < 0 && countsFromStart()) {
             throw invalid(least, rule());
         } else if (isAbsolute(from, unit)) {
             unit = unitSince1970(from);
@@ -121,7 +121,7 @@ final class TraceTimes {
             if (rounded != null) {
                 throw invalid(rounded, "must have all of its digits: format the column as integers and save it again");
             }
-        } else if (column.base().equals(OP_TIME)) {
+        } else if (!countsFromStart()) {
             zero = from;
         }
         if (isAbsolute(to.subtract(zero), unit)) {
@@ -138,6 +138,10 @@ final class TraceTimes {
                     .longValue();
         }
         return nanos;
+    }
+
+    private boolean countsFromStart() {
+        return column.base().equals(AT);
     }
 
     private static boolean isAbsolute(BigDecimal time, BigDecimal unit) {
@@ -195,8 +199,8 @@ final class TraceTimes {
 
     private String rule() {
         String unit = column.unitNanos() == 0 ? "seconds" : column.unit();
-        return "must be a number of " + unit + " from the start of the workload, at least 0, or a date such as "
-                + EXAMPLE;
+        String origin = countsFromStart() ? " from the start of the workload, at least 0" : "";
+        return "must be a number of " + unit + origin + ", or a date such as " + EXAMPLE;
     }
 
     private String cell(Table.Row row) {

@@ -37,6 +37,8 @@ class TraceFormsTest {
                 "time,key|2026-01-31 23:59:59,a|2026-01-31 23:59:59.25,b|2026-02-01 00:00:02,c|",
                 "time,key|\"2026/01/31 23:59:59,000\",a|\"2026/01/31 23:59:59,250\",b|2026/02/01 00:00:02,c|",
                 "time,key|2026-02-01T01:59:59+02:00,a|2026-01-31T18:29:59.25-0530,b|2026-02-01 00:00:02 UTC,c|",
+                "time,key|1800,a|1800.25,b|1803,c|",
+                "Timestamp (ms),key|-250,a|0,b|2750,c|",
                 "at_s,key|3,c|0,a|0.25,b|"
             })
     void timesAreDecidedByTheWholeColumn(String text) {
@@ -188,6 +190,16 @@ class TraceFormsTest {
         Trace again = trace(new String("at_s|0|1|2|"));
         assertThat(again.csv()).isSameAs(trace.csv());
         assertThat(again.rows()).isSameAs(trace.rows());
+    }
+
+    @Test
+    void aColumnNamedAtCountsFromTheStartAndItsLoadEndsOneMeanGapAfterItsLastRow() {
+        Trace late = trace("at_s|1800|1802|1804|");
+
+        assertThat(late.rows().get(0).atNanos())
+                .isEqualTo(Duration.ofSeconds(1800).toNanos());
+        assertThat(LoadPeriods.of(late, Duration.ZERO, Duration.ofHours(1)).endNanos())
+                .isEqualTo(late.start().plusSeconds(1806).toNanos());
     }
 
     private static Trace trace(String text) {
