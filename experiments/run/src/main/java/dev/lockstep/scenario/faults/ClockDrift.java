@@ -3,7 +3,6 @@ package dev.lockstep.scenario.faults;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.fault.NodeFault;
-import dev.lockstep.scenario.Deployment;
 import dev.lockstep.scenario.FaultAssumptions;
 import dev.lockstep.scenario.Scenario;
 import java.time.Duration;
@@ -22,19 +21,13 @@ public final class ClockDrift {
     private ClockDrift() {}
 
     /**
-     * Returns the fraction by which one clock may run faster than another. The scenario's limit replaces the default
-     * of a protocol, but not a limit on which the protocol relies.
+     * Returns the fraction by which one clock may run faster than another. The scenario's limit replaces that
+     * of the protocol, even one on which the protocol relies: the scenario then tests what a broken assumption costs.
      */
     public static double tolerated(Scenario scenario) {
-        Deployment<?> deployment = scenario.deployment();
         FaultAssumptions model = scenario.faultModel();
         Double stated = model == null ? null : model.clockDrift();
-        if (stated == null) {
-            return deployment.toleratedClockDrift();
-        }
-        return deployment.capabilities().declares().clockDrift()
-                ? Math.min(stated, deployment.toleratedClockDrift())
-                : stated;
+        return stated == null ? scenario.deployment().toleratedClockDrift() : stated;
     }
 
     /**

@@ -213,6 +213,23 @@ final class DeclaredFaultModelTest {
     }
 
     @Test
+    void aStatedDriftAboveTheBoundOfTheLeasesIsGenerated() {
+        Scenario scenario = Scenario.fromYaml("""
+                protocol: raft
+                options: {reads: {mode: LEASE}}
+                faultModel: {clockDrift: 0.5}
+                faults: [{clock: {node: 0, at: 1s, lasts: 1s, driftPartsPerMillion: 200000}}]
+                """);
+        List<Fault> faults = scenario.faults().faults();
+
+        assertThat(new AllowedFaults(scenario.toBuilder()
+                                .faults(new FaultPlan(List.of()))
+                                .build())
+                        .fit(List.of(), faults))
+                .isEqualTo(faults);
+    }
+
+    @Test
     void theShrinkerMayNotLeaveTheModel() {
         String model = "{faults: [kill], maxDown: {replicas: 1}}";
         String second = ", {kill: {node: 1, at: 5s, restartAfter: 1s}}]";
