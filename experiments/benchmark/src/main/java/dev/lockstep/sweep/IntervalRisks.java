@@ -1,9 +1,8 @@
 package dev.lockstep.sweep;
 
 import com.google.common.base.Splitter;
-import dev.lockstep.measure.LatencyHistogram;
+import dev.lockstep.measure.LatencyCliffs;
 import dev.lockstep.measure.LatencyStatistic;
-import dev.lockstep.measure.LatencySummary;
 import dev.lockstep.network.Topology;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
@@ -12,12 +11,10 @@ import dev.lockstep.workload.ClosedLoop;
 import dev.lockstep.workload.Phases;
 import dev.lockstep.workload.Workload;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
@@ -30,13 +27,6 @@ import java.util.stream.IntStream;
 record IntervalRisks(List<String> causes, Map<String, Double> cliffMillis) {
     private static final String LEADER_LATENCY = "leaderLatency";
     private static final String LEADER_THROUGHPUT = "leaderThroughput";
-    private static final Pattern PARTIAL_LATENCY = Pattern.compile("^(steady|read|write)Latency");
-
-    /** Latencies that differ by more than this factor are on different sides of a cliff. */
-    private static final double CLIFF_RATIO = 2;
-
-    /** The number of slow requests is roughly Poisson, so its square root has a standard deviation of 0.5. This is three. */
-    private static final double REACH = 1.5;
 
     static IntervalRisks of(Scenario scenario, RunResult result) {
         List<String> causes = new ArrayList<>();
@@ -47,11 +37,16 @@ record IntervalRisks(List<String> causes, Map<String, Double> cliffMillis) {
             }
         }
         WindowResult window = result.window();
-        return new IntervalRisks(
-                causes,
-                window == null
-                        ? cliffs(result.wholeRunLatency(), result.latencyHistogram())
-                        : cliffs(window.requests().latency(), window.requests().latencyHistogram()));
+        Map<String, Double> cliffs = new LinkedHashMap<>();
+        Map<LatencyStatistic, Double> ofAll = window == null
+                ? LatencyCliffs.of(result.wholeRunLatency(), result.latencyHistogram())
+                : LatencyCliffs.of(
+                        window.requests().latency(), window.requests().latencyHistogram());
+        ofAll.forEach((statistic, height) -> cliffs.put(statistic.metric(), height));
+        if (window != null) {
+            cliffs.putAll(window.requests().cliffsByAccess());
+        }
+        return new IntervalRisks(causes, cliffs);
     }
 
     private static boolean hasClosedLoop(Workload workload) {
@@ -64,35 +59,6 @@ record IntervalRisks(List<String> causes, Map<String, Double> cliffMillis) {
         return scenario.network().topology() instanceof Topology.Regions
                 && IntStream.range(1, scenario.nodes())
                         .anyMatch(node -> !scenario.groupOf(node).equals(scenario.groupOf(0)));
-    }
-
-    private static Map<String, Double> cliffs(LatencySummary latency, String histogram) {
-        Map<String, Double> cliffs = new LinkedHashMap<>();
-        if (histogram.isEmpty() || latency.maxMillis() <= CLIFF_RATIO * latency.minMillis()) {
-            return cliffs;
-        }
-        LatencyHistogram served = LatencyHistogram.parse(histogram);
-        for (LatencyStatistic statistic : EnumSet.range(LatencyStatistic.P50, LatencyStatistic.MAX)) {
-            double root = Math.sqrt((double) latency.count() - statistic.highestRank(latency.count()));
-            double fewer = Math.max(0, root - REACH);
-            double more = root + REACH;
-            double high = exceededBy(fewer * fewer, latency, served);
-            double low = exceededBy(more * more, latency, served);
-            double value = statistic.of(latency);
-            if (high > CLIFF_RATIO * value || value > CLIFF_RATIO * low) {
-                // whole microseconds, so that a stored sweep has the same value
-                cliffs.put(statistic.metric(), Math.rint(1e3 * Math.max(high - value, value - low)) / 1e3);
-            }
-        }
-        return cliffs;
-    }
-
-    /** Returns the latency that a number of requests exceed. Unserved requests rank slowest. */
-    private static double exceededBy(double requests, LatencySummary latency, LatencyHistogram served) {
-        long rank = Math.max(1, latency.count() - (long) requests);
-        return rank > served.count()
-                ? latency.maxMillis()
-                : served.percentileMillis(100 * (rank - 0.5) / served.count());
     }
 
     /**
@@ -128,8 +94,8 @@ record IntervalRisks(List<String> causes, Map<String, Double> cliffMillis) {
     }
 
     Measured mark(String name, Measured value) {
-        String overall =
-                name.contains("Latency") ? PARTIAL_LATENCY.matcher(name).replaceFirst("latency") : name;
+        // the steady requests are those of the window, except for a long warm-up
+        String overall = name.replace("steadyLatency", "latency");
         return new Measured(
                 value.value(), value.isLowerBound(), cliffMillis.getOrDefault(overall, 0.0), dependsOnLeader(name));
     }

@@ -1,5 +1,6 @@
 package dev.lockstep.report;
 
+import com.google.common.collect.ImmutableSortedMap;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.measure.LatencyStatistic;
 import dev.lockstep.measure.WindowRequests;
@@ -31,7 +32,8 @@ record MeasuredRun(RunResult result) {
                         result.latencyHistogram(),
                         result.wholeRunLatencyByGroup(),
                         result.operationsByKind(),
-                        null);
+                        null,
+                        ImmutableSortedMap.of());
     }
 
     /** Returns the utilization of at least the busiest replicas. */

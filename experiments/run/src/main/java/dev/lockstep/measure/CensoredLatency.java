@@ -10,8 +10,9 @@ import java.util.TreeSet;
  * nor unserved, so its wait can raise a statistic, but never makes it a lower bound.
  *
  * @param lowerBounds the names of the metrics whose true value is higher
+ * @param served the latencies of the served requests
  */
-record CensoredLatency(LatencySummary summary, SortedSet<String> lowerBounds) {
+record CensoredLatency(LatencySummary summary, SortedSet<String> lowerBounds, RecordedLatencies served) {
 
     /** Summarizes the latencies of the served requests and the waits of the others, in nanoseconds. */
     static CensoredLatency of(RecordedLatencies served, RecordedLatencies unserved, RecordedLatencies inFlight) {
@@ -29,7 +30,7 @@ record CensoredLatency(LatencySummary summary, SortedSet<String> lowerBounds) {
                 lowerBounds.add(statistic.metric());
             }
         }
-        return new CensoredLatency(raised, lowerBounds);
+        return new CensoredLatency(raised, lowerBounds, served);
     }
 
     private static LatencySummary higher(LatencySummary decided, LatencySummary all) {

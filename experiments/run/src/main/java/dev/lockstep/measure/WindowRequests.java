@@ -1,6 +1,7 @@
 package dev.lockstep.measure;
 
 import com.google.common.collect.ImmutableSortedMap;
+import dev.lockstep.data.Default;
 import dev.lockstep.data.NameOrder;
 import dev.lockstep.node.Internal;
 import java.util.List;
@@ -18,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param latencyByGroup the same by region of the client, or by client if the topology has no regions
  * @param operationsByKind the same by kind of operation
  * @param secondHalfShortfall the arrivals minus the successes in the second half of the window; null if that was not measured
+ * @param cliffsByAccess internal: for the percentiles of reads and of writes, how many milliseconds they could jump with a few more or fewer
+ *     slow requests
  */
 public record WindowRequests(
         OperationCounts operations,
@@ -27,11 +30,13 @@ public record WindowRequests(
         String latencyHistogram,
         SortedMap<String, LatencySummary> latencyByGroup,
         List<KindLatency> operationsByKind,
-        @Nullable Long secondHalfShortfall) {
+        @Nullable Long secondHalfShortfall,
+        @Internal @Default("{}") SortedMap<String, Double> cliffsByAccess) {
 
     @Internal
     public WindowRequests {
         latencyByGroup = ImmutableSortedMap.copyOf(latencyByGroup, NameOrder.INSTANCE);
+        cliffsByAccess = ImmutableSortedMap.copyOfSorted(cliffsByAccess);
         operationsByKind = List.copyOf(operationsByKind);
     }
 

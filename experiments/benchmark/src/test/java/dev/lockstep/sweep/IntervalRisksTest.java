@@ -1,0 +1,49 @@
+package dev.lockstep.sweep;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.Scenario;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+
+class IntervalRisksTest {
+    /** A read takes 10 ms, and a write about 25. */
+    private static final String LEASE_READS = """
+            protocol: raft
+            network: {latency: 5ms}
+            disk: {fsync: 5ms}
+            options: {reads: {mode: LEASE}, initialState: {term: 1, leader: 0}}
+            workload: {rate: 40, readShare: 0.5}
+            duration: 6s
+            """;
+
+    private static Map<String, Measured> metricsOf(String yaml) {
+        Scenario scenario = Scenario.fromYaml(yaml);
+        return Measured.allOf(scenario, Runner.run(scenario, 1));
+    }
+
+    private static double cliff(Map<String, Measured> metrics, String name) {
+        return Objects.requireNonNull(metrics.get(name)).cliff();
+    }
+
+    @Test
+    void theGapBetweenReadsAndWritesIsACliffOnlyForAllRequests() {
+        Map<String, Measured> metrics = metricsOf(LEASE_READS);
+
+        assertThat(cliff(metrics, "latencyP50Millis")).isCloseTo(15, within(3.0));
+        assertThat(cliff(metrics, "readLatencyP50Millis")).isZero();
+        assertThat(cliff(metrics, "writeLatencyP50Millis")).isZero();
+    }
+
+    @Test
+    void aFewSlowWritesAreACliffOnlyForWrites() {
+        Map<String, Measured> metrics =
+                metricsOf(LEASE_READS + "faults: [{slow: {node: [1, 2, 3, 4], at: 3s, lasts: 300ms, diskFactor: 20}}]");
+
+        assertThat(cliff(metrics, "writeLatencyP95Millis")).isGreaterThan(25);
+        assertThat(cliff(metrics, "readLatencyP95Millis")).isZero();
+    }
+}
