@@ -77,6 +77,7 @@ final class RecordedPlots {
     }
 
     private static Source ofRequests(PlotRequest plot, List<Scenario> scenarios, List<String> parameters) {
+        scenarios.forEach(RequestRows::requireAwaitedRequests);
         if (scenarios.stream().allMatch(scenario -> scenario.clients() == 0)) {
             throw new InvalidInputException("cdf=latency needs requests, but the scenario has no clients");
         }

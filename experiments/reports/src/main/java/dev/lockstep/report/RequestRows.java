@@ -2,13 +2,16 @@ package dev.lockstep.report;
 
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.NumberFormats;
+import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.Split;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Metric;
+import dev.lockstep.protocol.SpreadMetrics;
 import dev.lockstep.report.RequestRecorder.Requests;
 import dev.lockstep.runlog.RunValues;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -52,6 +55,19 @@ public final class RequestRows {
                     "latencies() has a row for each request, so it must not follow every(); between() selects a period");
         }
         this.split = split;
+    }
+
+    /**
+     * Rejects a scenario whose requests end before the work that they start.
+     *
+     * @throws InvalidInputException if a request only hands an item to one node
+     */
+    public static void requireAwaitedRequests(Scenario scenario) {
+        if (MetricRegistry.of(scenario).onlyAcceptsItems()) {
+            throw new InvalidInputException("protocol=" + scenario.protocol()
+                    + " has no distribution of latency, because a request ends when the first node accepts its item: use "
+                    + SpreadMetrics.DELIVERY_P50 + " or " + SpreadMetrics.DELIVERY_P99);
+        }
     }
 
     static void requireRows(long rows) {

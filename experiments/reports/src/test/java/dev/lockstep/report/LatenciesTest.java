@@ -61,6 +61,15 @@ class LatenciesTest {
     }
 
     @Test
+    void requestsThatOnlyHandAnItemToOneNodeAreRejected() {
+        for (String protocol : List.of("rumor", "broadcast")) {
+            assertThatThrownBy(() ->
+                            Query.of(Scenario.builder(protocol).build(), 1).latencies())
+                    .hasMessageContainingAll("protocol=" + protocol, "first node", "deliveryP99");
+        }
+    }
+
+    @Test
     void anUnservedRequestIsALowerBound() {
         DataTable requests = assertAgreesWithTheRun(raft(OPEN + "faults: [{crash: {node: [0, 1], at: 4s}}]"));
 
