@@ -6,6 +6,7 @@ import dev.lockstep.protocol.ExternalSystem;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.protocol.ReleasesStoredValues;
 import java.lang.reflect.Method;
+import java.util.List;
 import java.util.OptionalInt;
 
 /**
@@ -27,6 +28,8 @@ import java.util.OptionalInt;
  * @param hasProcesses whether the nodes can run as real processes
  * @param mayEndEarly whether a run that has settled can be cut short, because no check is triggered only by its end
  * @param isExpensive whether simulation is so slow that generated runs must avoid idle time and heavy load
+ * @param emitsImmutableEvents whether it is one of the built-in protocols whose observers are tested to read only immutable events.
+ *     They do not declare that themselves, because a copy would keep the declaration after its author has changed the events
  * @param timeoutsToRecover the time to recover from faults, in longest timeouts; empty if it follows from the faults
  * @param declares the methods for which the protocol replaces the default
  */
@@ -44,8 +47,12 @@ public record Capabilities(
         boolean hasProcesses,
         boolean mayEndEarly,
         boolean isExpensive,
+        boolean emitsImmutableEvents,
         OptionalInt timeoutsToRecover,
         Declarations declares) {
+
+    private static final List<String> BUILT_IN_PACKAGES =
+            List.of("dev.lockstep.raft.", "dev.lockstep.pbft.", "dev.lockstep.gossip.");
 
     private static final ClassValue<Capabilities> BY_CLASS = new ClassValue<>() {
         @Override
@@ -64,6 +71,7 @@ public record Capabilities(
                     /* hasProcesses= */ ProcessCluster.Source.class.isAssignableFrom(protocol),
                     /* mayEndEarly= */ !isServer,
                     /* isExpensive= */ isServer,
+                    /* emitsImmutableEvents= */ BUILT_IN_PACKAGES.stream().anyMatch(protocol.getName()::startsWith),
                     isServer ? OptionalInt.of(ExternalSystem.TIMEOUTS_TO_RECOVER) : OptionalInt.empty(),
                     new Declarations(
                             overrides(protocol, Protocol.class, "isLinearizable"),

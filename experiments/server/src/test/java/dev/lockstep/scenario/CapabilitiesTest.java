@@ -9,6 +9,7 @@ import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.scenario.Capabilities.Declarations;
 import dev.lockstep.server.ServerProtocol;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class CapabilitiesTest {
@@ -64,5 +65,18 @@ final class CapabilitiesTest {
         public double toleratedClockDrift(Options options) {
             return new Minimal().toleratedClockDrift(options);
         }
+    }
+
+    @Test
+    void aCopyOfABuiltInProtocolDoesNotInheritDeferredObservers() {
+        for (String name : List.of("raft", "pbft", "swim", "rumor", "broadcast", "gossip", "anti-entropy")) {
+            Deployment<?> deployment = Scenario.builder(name).build().deployment();
+
+            assertThat(deployment.allowsDeferredObservers()).as(name).isTrue();
+            assertThat(deployment.protocol().allowsDeferredObservers())
+                    .as("a copy of " + name)
+                    .isFalse();
+        }
+        assertThat(Capabilities.of(new Minimal()).emitsImmutableEvents()).isFalse();
     }
 }
