@@ -37,6 +37,10 @@ final class DegradationStage implements LinkStage {
         this.corruptPurpose = purpose("corrupt");
     }
 
+    boolean losesPackets() {
+        return rule.loss() > 0 || rule.corrupt() > 0;
+    }
+
     double meanDelayNanos() {
         activation.markApplied();
         return rule.loss() >= 1 || rule.corrupt() >= 1 ? Double.POSITIVE_INFINITY : delayNanos.mean();

@@ -21,6 +21,15 @@ final class DegradationsStage implements LinkStage {
         active.remove(rule);
     }
 
+    /** Returns whether a rule loses or corrupts packets of the streams on a link. */
+    boolean losesPackets(int from, int to) {
+        int position = RuleIndex.NONE;
+        do {
+            position = active.next(from, to, LinkTransport.STREAM, position);
+        } while (position != RuleIndex.NONE && !active.get(position).losesPackets());
+        return position != RuleIndex.NONE;
+    }
+
     /** Returns the mean delay that the rules add to a link, which is infinite if one loses every message. */
     double meanDelayNanos(int from, int to, LinkTransport transport) {
         double sum = 0;

@@ -24,7 +24,6 @@ final class Flight {
     private boolean corrupted;
     private boolean duplicated;
     private long copyDelayNanos;
-    private double lossProbability;
     private LinkTransport transport = LinkTransport.STREAM;
     private @Nullable Message partitioned;
     private long partitionedNanos;
@@ -51,7 +50,6 @@ final class Flight {
         corrupted = false;
         duplicated = false;
         copyDelayNanos = 0;
-        lossProbability = 0;
     }
 
     int from() {
@@ -101,15 +99,9 @@ final class Flight {
         return attempt == 0 ? bits : Mix.mix(bits, attempt);
     }
 
-    /** Returns whether an independent loss or corruption with this probability hits the message, and records the risk. */
+    /** Returns whether an independent loss or corruption with this probability hits the message. */
     boolean isHit(long purpose, double probability) {
-        lossProbability += (1 - lossProbability) * probability;
         return Draws.happens(draw(purpose), probability);
-    }
-
-    /** Returns the combined probability of the calls of {@link #isHit} for this transmission. */
-    double lossProbability() {
-        return lossProbability;
     }
 
     /** Returns the partition of a message's round, which is computed once for the copies of a broadcast. */

@@ -38,11 +38,13 @@ final class InOrderTransport implements Transport {
      * How long arrival times are retained. A past arrival cannot delay a later message; the margin is for real threads,
      * whose sends are not ordered by time.
      */
-    private static final long EXPIRY_NANOS = 1_000_000_000;
+    static final long EXPIRY_NANOS = 1_000_000_000;
 
     final LinkPipeline pipeline;
     final RetransmissionTiming timing;
-    private final PairTable lastArrival = new PairTable();
+
+    /** The last arrival time of each stream. The tags belong to the {@link WindowedTransport}. */
+    final PairTable lastArrival = new PairTable();
 
     /** The streams in loss recovery. */
     final StreamTable<HeldStream> streams = new StreamTable<>();

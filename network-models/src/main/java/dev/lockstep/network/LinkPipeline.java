@@ -13,6 +13,7 @@ final class LinkPipeline {
     private final DegradationsStage degradations;
     private final @Nullable DownstreamQueues queues;
     private final RateLimits limits;
+    private final boolean losesPackets;
 
     LinkPipeline(
             BlockStage blocks,
@@ -25,6 +26,16 @@ final class LinkPipeline {
         this.blocks = blocks;
         this.stages = stages.toArray(LinkStage[]::new);
         this.degradations = degradations;
+        this.losesPackets = stages.stream()
+                .anyMatch(stage -> stage instanceof RandomLossStage
+                        || stage instanceof BurstLossStage
+                        || stage instanceof CorruptionStage
+                        || stage instanceof ModelStage);
+    }
+
+    /** Returns whether consecutive packets of a stream share their outcome, so that they can pass as one. */
+    boolean isClean(int from, int to) {
+        return !losesPackets && limits.isEmpty() && !degradations.losesPackets(from, to);
     }
 
     /** Returns the limits by which a sender must pace the data that it has held back. */

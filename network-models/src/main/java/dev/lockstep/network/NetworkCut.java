@@ -10,6 +10,7 @@ import dev.lockstep.random.Mixture;
 import dev.lockstep.random.Normal;
 import dev.lockstep.random.Pareto;
 import dev.lockstep.random.Quantiles;
+import dev.lockstep.random.Shifted;
 import dev.lockstep.random.Uniform;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -91,6 +92,8 @@ public record NetworkCut(int count, IntUnaryOperator partOf, long lookaheadNanos
             return normal.mean() - DEVIATIONS * normal.standardDeviation();
         } else if (delay instanceof LogNormal logNormal) {
             return StrictMath.exp(logNormal.logMean() - DEVIATIONS * logNormal.logDeviation());
+        } else if (delay instanceof Shifted shifted) {
+            return shifted.offset() + minimum(shifted.distribution());
         } else if (delay instanceof Pareto pareto) {
             return pareto.scale();
         } else if (delay instanceof Empirical empirical) {

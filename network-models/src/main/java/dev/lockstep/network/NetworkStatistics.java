@@ -5,12 +5,10 @@ import dev.lockstep.host.Transmission;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.SocketMessage;
 import dev.lockstep.protocol.Cluster;
-import dev.lockstep.protocol.Connections;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
@@ -28,9 +26,6 @@ public final class NetworkStatistics {
     private final @Nullable RegionLinks regionLinks;
     private final @Nullable DownstreamQueues downstream;
     private final @Nullable WindowWaits windows;
-    private final LossyLinkMeter lossyLinks;
-    private final ShadowWindows shadows;
-    private final Connections connections;
     private final List<LaneCounters> lanes = new ArrayList<>();
     private long countingIntervalNanos = Long.MAX_VALUE;
 
@@ -39,48 +34,17 @@ public final class NetworkStatistics {
             @Nullable NicQueues nics,
             @Nullable RegionLinks regionLinks,
             @Nullable DownstreamQueues downstream,
-            @Nullable WindowWaits windows,
-            LossyLinkMeter lossyLinks,
-            ShadowWindows shadows,
-            Connections connections) {
+            @Nullable WindowWaits windows) {
         this.firstClient = cluster.replicas();
         this.nics = nics;
         this.regionLinks = regionLinks;
         this.downstream = downstream;
         this.windows = windows;
-        this.lossyLinks = lossyLinks;
-        this.shadows = shadows;
-        this.connections = connections;
     }
 
     /** Returns for how long congestion windows have delayed a node's sockets, or its links by over a round trip. */
     public long windowLimitedNanos(int node) {
         return windows == null ? 0 : windows.totalNanos(node);
-    }
-
-    /** Returns the highest factor by which a lossy link has exceeded the rate of loss-based TCP, if any has. */
-    public OptionalDouble tcpRateExcess() {
-        double excess = lossyLinks.excess();
-        return excess > 0 ? OptionalDouble.of(excess) : OptionalDouble.empty();
-    }
-
-    /**
-     * Returns the estimated delays that congestion control would have added to the messages of an interval.
-     *
-     * @param ofClients whether to return those from and to clients, or those between replicas
-     */
-    public List<OmittedDelays.Bucket> omittedDelays(boolean ofClients, double fromSeconds, double untilSeconds) {
-        return OmittedDelays.sum(
-                lanes.stream()
-                        .map(one -> ofClients ? one.clientDelays : one.replicaDelays)
-                        .toList(),
-                fromSeconds,
-                untilSeconds);
-    }
-
-    /** Returns whether {@link #omittedDelays} covers a message from or to a client that had several packets. */
-    public boolean hasLargeClientMessages() {
-        return lanes.stream().anyMatch(lane -> lane.clientDelays.hasLargeMessages());
     }
 
     /** Like {@link ModeledNetwork#cardNanos}, but includes the messages of all nodes that share the node's NIC. */
@@ -191,8 +155,6 @@ public final class NetworkStatistics {
 
     /** Records the messages of one lane, so that lanes can transmit concurrently. */
     final class LaneCounters {
-        private final OmittedDelays clientDelays = new OmittedDelays();
-        private final OmittedDelays replicaDelays = new OmittedDelays();
         private long[] clientMessages = {};
 
         void countSent(Transmission transmission) {
@@ -202,18 +164,6 @@ public final class NetworkStatistics {
                     clientMessages = Arrays.copyOf(clientMessages, 2 * interval + 1);
                 }
                 clientMessages[interval]++;
-            }
-        }
-
-        void compareWithTcp(Transmission transmission, Flight passed) {
-            if (lossyLinks.counts(passed)) {
-                lossyLinks.record(passed);
-            }
-            if (shadows.counts(passed)) {
-                shadows.record(
-                        passed,
-                        connections.indexOf(transmission.message()),
-                        Math.max(passed.from(), passed.to()) < firstClient ? replicaDelays : clientDelays);
             }
         }
 

@@ -13,7 +13,7 @@ public final class Networks {
 
     private Networks() {}
 
-    /** Returns the default network: one data centre with a one-way delay of 250 microseconds. */
+    /** Returns the default network: one data centre with a median one-way delay of 225 microseconds. */
     public static NetworkConfig lan() {
         return NetworkConfig.defaults();
     }

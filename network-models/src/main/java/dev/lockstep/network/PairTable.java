@@ -5,27 +5,32 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A map from directed node pairs to timestamps. It uses open addressing over primitive arrays, so a large cluster with
- * few communicating pairs needs little memory and lookups do not allocate. Expired entries are evicted whenever the
- * table fills up, so its size tracks the messages in flight instead of all pairs that ever communicated.
+ * A map from directed node pairs to a timestamp and a tag. It uses open addressing over a primitive array, so a large
+ * cluster with few communicating pairs needs little memory and lookups do not allocate. Expired entries are evicted
+ * whenever the table fills up, so its size tracks the messages in flight instead of all pairs that ever communicated.
  */
 final class PairTable {
 
     private static final long EMPTY = -1;
 
     /**
-     * The value of a pair without a timestamp. It is less than every timestamp, so {@link #advance} accepts the next
-     * one unchanged.
+     * The value of a pair without a timestamp or tag. It is less than every timestamp, so {@link #advance} accepts the
+     * next one unchanged.
      */
     static final long NONE = -1;
 
-    /** The value of a pair between {@link #hold} and {@link #release}. */
+    /** The timestamp of a pair between {@link #hold} and {@link #release}. As a tag, it also prevents eviction. */
     static final long HELD = Long.MIN_VALUE;
 
     private static final int MIN_SLOTS = 64;
 
     /** Larger tables forget lazily, because thousands of replicas may crash with one machine. */
     private static final int MAX_SCANNED_SLOTS = 1_024;
+
+    // a slot has the key, followed by these
+    private static final int TIME = 1;
+    private static final int TAG = 2;
+    private static final int STRIDE = 3;
 
     /** For each slot, the value of {@link #forgets} at its last use. Null unless a lazy forget is outstanding. */
     private int @Nullable [] usedAt;
@@ -35,10 +40,13 @@ final class PairTable {
 
     private int forgets;
 
-    private long[] keys = filled(MIN_SLOTS);
-    private long[] values = new long[MIN_SLOTS];
+    private int slots = MIN_SLOTS;
+    private long[] table = empty(MIN_SLOTS);
     private int used;
     private long expiredBeforeNanos;
+
+    /** The position of the pair that was used last. A message reads its pair several times, but searches only once. */
+    private int latest;
 
     /**
      * Declares that no earlier timestamp will be passed in again, which makes older entries equivalent to
@@ -50,7 +58,7 @@ final class PairTable {
 
     /** Returns the number of pairs that fit without a rebuild. */
     int capacity() {
-        return keys.length / 2;
+        return slots / 2;
     }
 
     /**
@@ -58,119 +66,148 @@ final class PairTable {
      * is held.
      */
     long advance(int from, int to, long atLeast) {
-        int slot = slotFor(from, to);
-        long last = values[slot];
+        int at = locate(from, to);
+        long last = table[at + TIME];
         if (last == HELD) {
             return HELD;
         }
         long next = Math.max(atLeast, last + 1);
-        values[slot] = next;
+        table[at + TIME] = next;
         return next;
     }
 
     /** Suspends the pair until it is released, and returns its previous timestamp. */
     long hold(int from, int to) {
-        int slot = slotFor(from, to);
-        long last = values[slot];
-        values[slot] = HELD;
+        int at = locate(from, to);
+        long last = table[at + TIME];
+        table[at + TIME] = HELD;
         return last;
+    }
+
+    boolean isHeld(int from, int to) {
+        int at = locate(from, to);
+        return table[at + TIME] == HELD;
     }
 
     /** Sets the pair's timestamp unconditionally, ending any hold. */
     void release(int from, int to, long timeNanos) {
-        // find the slot first, because a rebuild replaces the values array
-        int slot = slotFor(from, to);
-        values[slot] = timeNanos;
+        // locate first, because a rebuild replaces the array
+        int at = locate(from, to);
+        table[at + TIME] = timeNanos;
     }
 
-    /** Clears the timestamps of all pairs that include this node. */
+    long tag(int from, int to) {
+        int at = locate(from, to);
+        return table[at + TAG];
+    }
+
+    /** Sets the pair's tag, which expires like a timestamp. */
+    void setTag(int from, int to, long tag) {
+        int at = locate(from, to);
+        table[at + TAG] = tag;
+    }
+
+    /** Clears all pairs that include this node. */
     void forget(int node) {
-        if (keys.length > MAX_SCANNED_SLOTS) {
-            usedAt = usedAt == null ? new int[keys.length] : usedAt;
+        if (slots > MAX_SCANNED_SLOTS) {
+            usedAt = usedAt == null ? new int[slots] : usedAt;
             forgottenAt = node < forgottenAt.length ? forgottenAt : Arrays.copyOf(forgottenAt, 2 * node + 1);
             forgottenAt[node] = ++forgets;
+            applyForgets(latest);
             return;
         }
-        for (int slot = 0; slot < keys.length; slot++) {
-            if ((keys[slot] >>> 32) == node || (int) keys[slot] == node) {
-                values[slot] = NONE;
+        for (int at = 0; at < table.length; at += STRIDE) {
+            if ((table[at] >>> 32) == node || (int) table[at] == node) {
+                clear(at);
             }
         }
     }
 
-    /** Returns the pair's slot, inserting the pair if it is absent. */
-    private int slotFor(int from, int to) {
+    /** Returns the position of the pair's slot, inserting the pair if it is absent. */
+    private int locate(int from, int to) {
         long key = ((long) from << 32) | to;
-        int slot = slotOf(key);
-        if (keys[slot] == EMPTY) {
-            if (2 * (used + 1) > keys.length) {
+        if (table[latest] != key) {
+            latest = insert(key);
+        }
+        return latest;
+    }
+
+    private int insert(long key) {
+        int at = find(key);
+        if (table[at] == EMPTY) {
+            if (2 * (used + 1) > slots) {
                 rebuild();
-                slot = slotOf(key);
+                at = find(key);
             }
             used++;
-            keys[slot] = key;
-            values[slot] = NONE;
+            table[at] = key;
         }
-        applyForgets(slot);
-        return slot;
+        applyForgets(at);
+        return at;
     }
 
     /** Clears an occupied slot if one of its nodes has been forgotten since its last use. */
-    private void applyForgets(int slot) {
+    private void applyForgets(int at) {
         int[] stamps = usedAt;
-        if (stamps != null && stamps[slot] != forgets) {
-            if (stamps[slot] < Math.max(forgottenAt((int) (keys[slot] >>> 32)), forgottenAt((int) keys[slot]))) {
-                values[slot] = NONE;
+        if (stamps != null && stamps[at / STRIDE] != forgets) {
+            if (stamps[at / STRIDE] < Math.max(forgottenAt((int) (table[at] >>> 32)), forgottenAt((int) table[at]))) {
+                clear(at);
             }
-            stamps[slot] = forgets;
+            stamps[at / STRIDE] = forgets;
         }
+    }
+
+    private void clear(int at) {
+        table[at + TIME] = NONE;
+        table[at + TAG] = NONE;
     }
 
     private int forgottenAt(int node) {
         return node >= 0 && node < forgottenAt.length ? forgottenAt[node] : 0;
     }
 
-    private int slotOf(long key) {
-        int mask = keys.length - 1;
-        // eight receivers of one sender get adjacent slots and probe in step, so a broadcast finds them in one cache
-        // line
+    private int find(long key) {
+        int mask = slots - 1;
+        // eight receivers of one sender get adjacent slots and probe in step, so a broadcast reads memory in sequence
         int slot = (int) ((((key >>> 3) * Mix.GOLDEN) >>> 32) + (key & 7)) & mask;
-        while (keys[slot] != key && keys[slot] != EMPTY) {
+        while (table[slot * STRIDE] != key && table[slot * STRIDE] != EMPTY) {
             slot = (slot + 9) & mask;
         }
-        return slot;
+        return slot * STRIDE;
     }
 
     /** Rehashes the live entries into a table that is at most a quarter full. */
     private void rebuild() {
-        long[] oldKeys = keys;
-        long[] oldValues = values;
+        long[] old = table;
         used = 0;
-        for (int i = 0; i < oldKeys.length; i++) {
-            applyForgets(i);
-            used += isLive(oldKeys[i], oldValues[i]) ? 1 : 0;
+        for (int at = 0; at < old.length; at += STRIDE) {
+            applyForgets(at);
+            used += isLive(old, at) ? 1 : 0;
         }
         usedAt = null;
         forgottenAt = new int[0];
         forgets = 0;
-        keys = filled(Math.max(MIN_SLOTS, Integer.highestOneBit(Math.max(1, 8 * used - 1))));
-        values = new long[keys.length];
-        for (int i = 0; i < oldKeys.length; i++) {
-            if (isLive(oldKeys[i], oldValues[i])) {
-                int slot = slotOf(oldKeys[i]);
-                keys[slot] = oldKeys[i];
-                values[slot] = oldValues[i];
+        slots = Math.max(MIN_SLOTS, Integer.highestOneBit(Math.max(1, 8 * used - 1)));
+        table = empty(slots);
+        for (int at = 0; at < old.length; at += STRIDE) {
+            if (isLive(old, at)) {
+                System.arraycopy(old, at, table, find(old[at]), STRIDE);
             }
         }
     }
 
-    private boolean isLive(long key, long value) {
-        return key != EMPTY && (value == HELD || (value != NONE && value >= expiredBeforeNanos));
+    private boolean isLive(long[] entries, int at) {
+        return isLive(entries[at + TIME]) || isLive(entries[at + TAG]);
     }
 
-    private static long[] filled(int length) {
-        long[] keys = new long[length];
-        Arrays.fill(keys, EMPTY);
-        return keys;
+    private boolean isLive(long value) {
+        return value == HELD || (value != NONE && value >= expiredBeforeNanos);
+    }
+
+    /** Returns slots whose keys are {@link #EMPTY}, and whose values are {@link #NONE}. */
+    private static long[] empty(int slots) {
+        long[] entries = new long[Math.multiplyExact(slots, STRIDE)];
+        Arrays.fill(entries, EMPTY);
+        return entries;
     }
 }

@@ -22,7 +22,12 @@ final class RetransmissionTiming {
 
     /** Returns the retransmission timeout after the given number of consecutive timeouts. */
     long timeoutNanos(int from, int to, long atNanos, int timeouts) {
-        return timeoutNanos(delays.meanNanos(from, to, atNanos) + delays.meanNanos(to, from, atNanos), timeouts);
+        return timeoutNanos((double) roundTripNanos(from, to, atNanos), timeouts);
+    }
+
+    /** Returns the mean round trip. */
+    long roundTripNanos(int from, int to, long atNanos) {
+        return DelaySampler.nanos(delays.meanNanos(from, to, atNanos) + delays.meanNanos(to, from, atNanos));
     }
 
     /** Returns the time that an acknowledgement takes to travel back to the sender. */

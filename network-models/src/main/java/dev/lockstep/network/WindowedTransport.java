@@ -2,39 +2,108 @@ package dev.lockstep.network;
 
 import dev.lockstep.host.DropReason;
 import dev.lockstep.host.Transmission;
+import dev.lockstep.node.CongestionWindow;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
-/** Adds congestion control to an {@link InOrderTransport}, with a {@link WindowedStream} for each directed pair of nodes. */
+/**
+ * Adds congestion control to an {@link InOrderTransport}. Most connections never fill their initial window, and only count
+ * the packets of their current round trip. A directed pair of nodes has a {@link WindowedStream} once it exceeds that window
+ * or uses a link that loses packets, and until it has been idle for so long that a new stream would act the same.
+ */
 final class WindowedTransport implements Transport {
 
+    /** The tag of a pair is the end of its round trip, with the count of packets in these bits. */
+    private static final long COUNT = 15;
+
+    /** The tag of a pair that has a stream. */
+    private static final long HAS_STREAM = PairTable.HELD;
+
+    private static final int MIN_SWEEP = 1_024;
+
     private final InOrderTransport packets;
+    private final PairTable pairs;
     private final WindowedStream.Shared shared;
     private final Map<Long, WindowedStream> streams = new LinkedHashMap<>();
 
     /** The streams from and to each node, by {@link LinkKeys}, so that a crash visits only those of its node. */
     private final Map<Integer, Map<Long, WindowedStream>> byNode = new LinkedHashMap<>();
 
+    /** The number of streams at which the obsolete ones are discarded. */
+    private int sweepAt = MIN_SWEEP;
+
     WindowedTransport(InOrderTransport packets, WindowedStream.Shared shared) {
         this.packets = packets;
+        this.pairs = packets.lastArrival;
         this.shared = shared;
     }
 
     @Override
     public void carry(Transmission transmission, Flight flight) {
-        long key = LinkKeys.of(flight.from(), flight.to());
-        WindowedStream stream = streams.get(key);
-        if (stream == null || stream.isClosed()) {
-            stream = new WindowedStream(packets, shared, transmission);
-            streams.put(key, stream);
-            streamsOf(stream.from).put(key, stream);
-            streamsOf(stream.to).put(key, stream);
-        }
-        if (!stream.offer(transmission, flight)) {
+        WindowedStream stream = streamFor(transmission, flight.from(), flight.to());
+        if (stream == null || !stream.offer(transmission, flight)) {
             packets.carry(transmission, flight);
         }
+    }
+
+    /** Returns the stream of a message, or counts its packets and returns null if it needs none. */
+    private @Nullable WindowedStream streamFor(Transmission message, int from, int to) {
+        long nowNanos = message.sentNanos();
+        long round = pairs.tag(from, to);
+        if (round == HAS_STREAM) {
+            WindowedStream stream = Objects.requireNonNull(streams.get(LinkKeys.of(from, to)));
+            if (!stream.isObsolete(nowNanos)) {
+                return stream;
+            }
+            remove(stream);
+            round = PairTable.NONE;
+        }
+        if (round < nowNanos) {
+            // packets that a partition holds back stay in flight
+            long unacknowledged = round != PairTable.NONE && pairs.isHeld(from, to) ? round & COUNT : 0;
+            round = ((nowNanos + shared.timing().roundTripNanos(from, to, nowNanos)) & ~COUNT) | unacknowledged;
+        }
+        int earlier = (int) (round & COUNT);
+        int added = WindowedStream.packetsOf(message.sizeBytes());
+        if (earlier + added <= CongestionWindow.INITIAL_PACKETS && packets.pipeline.isClean(from, to)) {
+            pairs.setTag(from, to, round + added);
+            return null;
+        }
+        WindowedStream stream = open(message);
+        if (earlier > 0) {
+            stream.assumeInFlight(earlier, nowNanos, round);
+        }
+        return stream;
+    }
+
+    private WindowedStream open(Transmission first) {
+        if (streams.size() >= sweepAt) {
+            long beforeNanos = first.sentNanos() - InOrderTransport.EXPIRY_NANOS;
+            streams.values().stream()
+                    .filter(stream -> stream.isObsolete(beforeNanos))
+                    .toList()
+                    .forEach(this::remove);
+            sweepAt = Math.max(MIN_SWEEP, 2 * streams.size());
+        }
+        WindowedStream stream = new WindowedStream(packets, shared, first);
+        Long key = LinkKeys.of(stream.from, stream.to);
+        streams.put(key, stream);
+        streamsOf(stream.from).put(key, stream);
+        streamsOf(stream.to).put(key, stream);
+        pairs.setTag(stream.from, stream.to, HAS_STREAM);
+        return stream;
+    }
+
+    private void remove(WindowedStream stream) {
+        Long key = LinkKeys.of(stream.from, stream.to);
+        streams.remove(key);
+        streamsOf(stream.from).remove(key);
+        streamsOf(stream.to).remove(key);
+        pairs.setTag(stream.from, stream.to, PairTable.NONE);
     }
 
     @Override
@@ -66,10 +135,9 @@ final class WindowedTransport implements Transport {
                 ? List.copyOf(streamsOf(node).keySet())
                 : List.of(LinkKeys.of(node, peer), LinkKeys.of(peer, node));
         for (Long key : keys) {
-            WindowedStream stream = streams.remove(key);
+            WindowedStream stream = streams.get(key);
             if (stream != null) {
-                streamsOf(stream.from).remove(key);
-                streamsOf(stream.to).remove(key);
+                remove(stream);
                 lost |= stream.close(stream.from == node ? DropReason.LOSS : inbound);
             }
         }

@@ -177,7 +177,6 @@ final class Execution {
             NodeContext context, Batch batch, boolean notCommitted, @Nullable List<ClientTable.SavedEntry> undo) {
         long[] outcomes = new long[batch.size()];
         checkNot(isTentative(), "no batch is applied on top of a tentative one");
-        int applied = 0;
         for (int i = 0; i < outcomes.length; i++) {
             Request request = batch.request(i);
             if (!replica.lanes.admits(request)) {
@@ -194,7 +193,7 @@ final class Execution {
                             replica.executed + 1,
                             table.before(index).outcome())
                     : machine.apply(request.operation());
-            applied++;
+            context.charge(CpuWork.APPLY, 1);
             if (undo != null) {
                 undo.add(table.before(index));
             }
@@ -203,7 +202,6 @@ final class Execution {
             table.put(index, request.timestamp(), outcome, outcomes[i]);
             replies.send(context, request, outcome, outcomes[i], notCommitted);
         }
-        context.charge(CpuWork.APPLY, applied);
         return outcomes;
     }
 

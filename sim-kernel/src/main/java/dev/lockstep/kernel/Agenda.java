@@ -17,7 +17,7 @@ final class Agenda {
     static final int TIMER = 0;
     /** A message arrives. The argument is its entry in the slab. */
     static final int ARRIVAL = 1;
-    /** The CPU time of a node's last callback has elapsed. The argument is the node. */
+    /** A message of a node's last callback leaves, or its CPU time has elapsed. The argument is the node. */
     static final int COMPLETION = 2;
     /** A host action is due. The argument is its index in the action list. */
     static final int ACTION = 3;

@@ -6,7 +6,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores messages that are in flight or in an inbox or outbox, and expired timers that are in an inbox. Each occupies
+ * Stores messages that are in flight or in an inbox or a worker's queue, and expired timers that are in an inbox. Each occupies
  * one entry in a set of arrays, and entries can be linked into chains.
  *
  * <p>Entries are allocated sequentially within a block, and a block is reused once all of its entries are released.

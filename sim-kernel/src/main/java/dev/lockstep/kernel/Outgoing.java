@@ -1,84 +1,101 @@
 package dev.lockstep.kernel;
 
+import dev.lockstep.machine.SlowedWork;
 import dev.lockstep.node.Message;
 import java.util.Arrays;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The messages that one callback sends, with their hashes and sizes. A broadcast message is hashed and sized only once.
+ * The messages of one callback that have not left, in the order in which it sent them. Each has a lead: how long before
+ * the end of the callback it leaves. Leads stay valid when a pause or a wait for a core moves that end.
  */
 final class Outgoing {
 
-    private Message[] messages = new Message[16];
-    private int[] receivers = new int[16];
-    private long[] hashes = new long[16];
-    private int[] sizes = new int[16];
-    private int count;
+    // the longs of a message
+    private static final int RECEIVER_AND_SIZE = 0;
+    private static final int HASH = 1;
+    private static final int OFFSET = 2;
+    private static final int STRIDE = 3;
 
-    private @Nullable Message measured;
-    private long measuredHash;
-    private int measuredBytes;
+    private @Nullable Message[] messages = new Message[2];
+    private long[] table = new long[2 * STRIDE];
+    private int first;
+    private int count;
+    private long cause;
+
+    /** The time that the callback takes, from which the offsets of the messages are subtracted to give their leads. */
+    private long lengthNanos;
+
+    boolean isEmpty() {
+        return first == count;
+    }
+
+    /** Adds a message that leaves when the callback has run for this long. */
+    void add(int to, Message message, long hash, int sizeBytes, long offsetNanos) {
+        if (count == messages.length) {
+            messages = Arrays.copyOf(messages, 2 * count);
+            table = Arrays.copyOf(table, 2 * count * STRIDE);
+        }
+        int at = count * STRIDE;
+        table[at + RECEIVER_AND_SIZE] = (long) to << 32 | sizeBytes;
+        table[at + HASH] = hash;
+        table[at + OFFSET] = offsetNanos;
+        messages[count++] = message;
+    }
+
+    /** Makes the messages so far leave at a later offset. */
+    void holdUntil(long offsetNanos) {
+        for (int i = first; i < count; i++) {
+            table[i * STRIDE + OFFSET] = offsetNanos;
+        }
+    }
+
+    /** Records the callback's event and the time that it takes, once it has returned. */
+    void seal(long eventNumber, long nanos) {
+        cause = eventNumber;
+        lengthNanos = nanos;
+    }
+
+    /** Returns the lead of the first message. */
+    long leadNanos() {
+        return lengthNanos - table[first * STRIDE + OFFSET];
+    }
+
+    /** Removes the first message, and passes it to the network. */
+    void sendFirst(int from, VirtualTimeSender sender, long nowNanos) {
+        long ends = table[first * STRIDE + RECEIVER_AND_SIZE];
+        long hash = table[first * STRIDE + HASH];
+        sender.send(from, (int) (ends >> 32), remove(), hash, (int) ends, nowNanos, cause);
+    }
+
+    /** Moves the first message to the slab, and returns its entry. */
+    int moveFirst(int from, MessageSlab slab) {
+        long ends = table[first * STRIDE + RECEIVER_AND_SIZE];
+        long hash = table[first * STRIDE + HASH];
+        return slab.add(from, (int) (ends >> 32), remove(), hash, (int) ends, cause);
+    }
+
+    private Message remove() {
+        Message message = Objects.requireNonNull(messages[first]);
+        messages[first++] = null;
+        if (first == count) {
+            first = 0;
+            count = 0;
+        }
+        return message;
+    }
 
     void clear() {
-        count = 0;
-    }
-
-    int count() {
-        return count;
-    }
-
-    /** Adds a message, and returns its size in bytes. */
-    int add(int to, Message message) {
-        if (count == messages.length) {
-            grow();
+        while (!isEmpty()) {
+            remove();
         }
-        int sizeBytes = measure(message);
-        messages[count] = message;
-        receivers[count] = to;
-        hashes[count] = measuredHash;
-        sizes[count] = sizeBytes;
-        count++;
-        return sizeBytes;
     }
 
-    /** Computes and caches a message's hash and size, and returns the size. */
-    int measure(Message message) {
-        if (message != measured) {
-            measuredHash = message.contentHash();
-            measuredBytes = message.sizeBytes();
-            measured = message;
-            if (measuredBytes < 0) {
-                throw new IllegalStateException("sizeBytes=" + measuredBytes + " of " + message + " is negative");
-            }
+    /** Converts the leads to a lower CPU factor. They are all CPU time, because no message leaves before a blocking sync. */
+    void speedUp(double factor, double newFactor) {
+        for (int at = first * STRIDE + OFFSET; at < count * STRIDE; at += STRIDE) {
+            table[at] = lengthNanos - SlowedWork.shorten(lengthNanos - table[at], factor, newFactor);
         }
-        return measuredBytes;
-    }
-
-    long measuredHash() {
-        return measuredHash;
-    }
-
-    Message message(int index) {
-        return messages[index];
-    }
-
-    int receiver(int index) {
-        return receivers[index];
-    }
-
-    long hash(int index) {
-        return hashes[index];
-    }
-
-    int sizeBytes(int index) {
-        return sizes[index];
-    }
-
-    private void grow() {
-        int capacity = 2 * count;
-        messages = Arrays.copyOf(messages, capacity);
-        receivers = Arrays.copyOf(receivers, capacity);
-        hashes = Arrays.copyOf(hashes, capacity);
-        sizes = Arrays.copyOf(sizes, capacity);
     }
 }

@@ -21,6 +21,8 @@ public final class CongestionWindow {
     private static final double CUBIC_ALPHA = 3 * (1 - CUBIC_BETA) / (1 + CUBIC_BETA);
 
     private final boolean isCubic;
+    private final boolean shrinksWhenIdle;
+    private final long maxPackets;
     private double size = INITIAL_PACKETS;
     private double threshold = Double.POSITIVE_INFINITY;
 
@@ -36,33 +38,15 @@ public final class CongestionWindow {
     private double renoSize;
     private long updatedNanos;
 
-    public CongestionWindow(CongestionControl control) {
-        this.isCubic = control == CongestionControl.CUBIC;
-    }
-
-    /**
-     * Returns the bytes per second that the faster of Reno (Mathis et al., 1997) and CUBIC sustains.
-     *
-     * @param loss the number of loss events per packet
-     */
-    public static double sustainableRate(double loss, double roundTripSeconds) {
-        double reno = Math.sqrt(1.5 / loss);
-        double root = Math.sqrt(roundTripSeconds / loss);
-        double cubic = 1.054 * root * Math.sqrt(root);
-        return Math.max(reno, cubic) * PACKET_BYTES / roundTripSeconds;
+    public CongestionWindow(CongestionSettings settings) {
+        this.isCubic = settings.control() == CongestionControl.CUBIC;
+        this.shrinksWhenIdle = settings.slowStartAfterIdle();
+        this.maxPackets = settings.maxBytes() / PACKET_BYTES;
     }
 
     /** Returns the number of packets that may be in flight. */
     public double packets() {
         return Math.floor(size);
-    }
-
-    /** Makes this the window of a new connection, without allocation. The first loss initializes the other fields. */
-    public void reconnect() {
-        size = INITIAL_PACKETS;
-        threshold = Double.POSITIVE_INFINITY;
-        peakRemaining = 0;
-        plateau = 0;
     }
 
     /** Returns whether another packet may be sent. */
@@ -90,6 +74,7 @@ public final class CongestionWindow {
         } else if (!isRecovering && !admits(peak + 1)) {
             size += packets / size * (isCubic ? cubicGrowth(packets, nowNanos) : 1);
         }
+        size = Math.min(size, (double) maxPackets);
         updatedNanos = Math.max(updatedNanos, nowNanos);
     }
 
@@ -120,9 +105,22 @@ public final class CongestionWindow {
     public void resume(long idleNanos, long timeoutNanos) {
         if (idleNanos > timeoutNanos) {
             updatedNanos += idleNanos;
-            threshold = Math.max(threshold, 0.75 * size);
-            int halvings = (int) Math.min(Long.SIZE, idleNanos / timeoutNanos);
-            size = Math.max(Math.min(size, INITIAL_PACKETS), Math.scalb(size, -halvings));
+            if (shrinksWhenIdle) {
+                threshold = Math.max(threshold, 0.75 * size);
+                size = sizeAfter(idleNanos, timeoutNanos);
+            }
         }
+    }
+
+    /** Returns whether this would {@linkplain #resume resume} like the window of a new connection. */
+    public boolean isLikeNewAfter(long idleNanos, long timeoutNanos) {
+        return idleNanos > timeoutNanos
+                && Double.isInfinite(threshold)
+                && (shrinksWhenIdle ? sizeAfter(idleNanos, timeoutNanos) : size) == INITIAL_PACKETS;
+    }
+
+    private double sizeAfter(long idleNanos, long timeoutNanos) {
+        int halvings = (int) Math.min(Long.SIZE, idleNanos / timeoutNanos);
+        return Math.max(Math.min(size, INITIAL_PACKETS), Math.scalb(size, -halvings));
     }
 }

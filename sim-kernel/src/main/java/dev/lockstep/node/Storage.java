@@ -84,8 +84,8 @@ public interface Storage {
     void sync(Message completion);
 
     /**
-     * Performs a blocking fsync of all writes so far. Until it completes, the node handles no other event and the
-     * messages of the current callback are not sent.
+     * Performs a blocking fsync of all writes so far. Until it completes, the node handles no other event, and no
+     * message of the current callback leaves, even if it was sent before this call.
      */
     void force();
 

@@ -1,6 +1,7 @@
 package dev.lockstep.calibration;
 
 import dev.lockstep.host.CostModel;
+import dev.lockstep.scenario.TypicalCosts;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,9 @@ import java.util.stream.IntStream;
 
 /** Fits a cost coefficient to each message kind and each callback action, using individually timed callbacks. */
 final class CallbackFit {
+
+    /** For a run that applied nothing. The default is the cost of a storage engine, which the measured replicas do not have. */
+    private static final Duration IN_MEMORY_APPLY = Duration.ofNanos(1_000);
 
     /** The message kinds. Their coefficients follow the shared coefficients in the solution vector. */
     private final List<String> kinds;
@@ -69,6 +73,7 @@ final class CallbackFit {
         Map<String, Duration> handle = new TreeMap<>();
         kinds.forEach(kind -> handle.put(
                 kind, Rounded.duration(scale * (coefficient(kind) - (localKinds.contains(kind) ? 0 : receive)))));
+        Duration apply = rest.apply().equals(TypicalCosts.SERVER.apply()) ? IN_MEMORY_APPLY : rest.apply();
         Duration timeout = Objects.requireNonNullElse(handle.remove(NodeProbe.TIMER), rest.timeout());
         return new CostModel(
                 Rounded.duration(scale * receive),
@@ -76,7 +81,7 @@ final class CallbackFit {
                 coefficientOr(NodeProbe.SENT, scale, rest.sendMessage()),
                 Rounded.number(scale * coefficients[NodeProbe.SENT_BYTES]),
                 timeout,
-                coefficientOr(NodeProbe.APPLIED, scale, rest.apply()),
+                coefficientOr(NodeProbe.APPLIED, scale, apply),
                 coefficientOr(NodeProbe.SNAPSHOT_KIB, scale, rest.snapshotKib()),
                 rest.digest(),
                 rest.makeMac(),

@@ -33,6 +33,10 @@ record ServiceMoments(double mean, double square) {
             return between(nanos(uniform.min()), nanos(uniform.max()));
         } else if (service instanceof Exponential exponential) {
             return of(nanos(exponential.mean()), 2);
+        } else if (service instanceof LogNormal logNormal && logNormal.min() != null) {
+            double min = nanos(logNormal.min());
+            ServiceMoments rest = of(logNormal.aboveMin());
+            return new ServiceMoments(min + rest.mean, min * min + 2 * min * rest.mean + rest.square);
         } else if (service instanceof LogNormal logNormal) {
             double deviation = Math.log(nanos(logNormal.p90()) / nanos(logNormal.median())) / NORMAL_P90;
             double variance = deviation * deviation;

@@ -31,9 +31,9 @@ public record Disk(DurationDistribution fsync, double writeByteNanos) {
         }
     }
 
-    /** Returns an SSD with power-loss protection: a median fsync latency of 100 us, and 1 GB/s. */
+    /** Returns the SSD of a cloud server: a median fsync latency of 500 us, and 250 MB/s. */
     public static Disk defaults() {
-        return new Disk(DurationDistribution.logNormal(Duration.ofNanos(100_000), Duration.ofNanos(250_000)), 1);
+        return new Disk(DurationDistribution.logNormal(Duration.ofNanos(500_000), Duration.ofNanos(750_000)), 4);
     }
 
     /** Returns a disk whose writes and syncs take no time. */

@@ -28,6 +28,8 @@ public record Processes(List<String> jvmOptions, @Nullable Path directory) {
             "runtimeRevision",
             "network.ordering",
             "network.congestionControl",
+            "network.maxWindow",
+            "network.slowStartAfterIdle",
             "network.retransmission");
 
     /** Copies the list. */

@@ -12,6 +12,7 @@ import dev.lockstep.random.Mixture;
 import dev.lockstep.random.Normal;
 import dev.lockstep.random.Pareto;
 import dev.lockstep.random.Quantiles;
+import dev.lockstep.random.Shifted;
 import dev.lockstep.random.Uniform;
 import dev.lockstep.random.Weibull;
 import java.util.ArrayList;
@@ -152,6 +153,12 @@ final class RenewalTimes {
         } else if (part instanceof Weibull weibull) {
             Gamma power = new Gamma(1, 1 + 1 / weibull.shape());
             return bits -> weibull.scale() * StrictMath.pow(power.sample(bits), 1 / weibull.shape());
+        } else if (part instanceof Shifted shifted) {
+            // (c + x) f(x) is a mixture of f and of its length-biased form
+            LongToDoubleFunction biased = lengthBiased(shifted.distribution());
+            return bits -> Draws.happens(Mix.mix(bits, 1), shifted.offset() / shifted.mean())
+                    ? shifted.sample(bits)
+                    : shifted.offset() + biased.applyAsDouble(bits);
         } else if (part instanceof Constant) {
             return part::sample;
         }

@@ -10,18 +10,18 @@ import java.time.Duration;
 public final class TypicalCosts {
 
     /**
-     * One core of a server. Each message costs a few microseconds for the system call and serialization, plus memory
-     * copies at a few GB/s. A hash or MAC of a short message takes about a microsecond, and state is serialized at 1
-     * GB/s. Ed25519 signatures take tens of microseconds (Bernstein et al., "High-speed high-security signatures",
-     * 2012, scaled to 3 GHz).
+     * A replicated store on a cloud server. The costs of a byte and of an operation are chosen on published benchmarks of
+     * etcd, and include the storage engine. A message costs a few microseconds for the system call. A hash or MAC of a
+     * short message takes about a microsecond, and state is serialized at 1 GB/s. Ed25519 signatures take tens of
+     * microseconds (Bernstein et al., "High-speed high-security signatures", 2012, scaled to 3 GHz).
      */
     public static final CostModel SERVER = new CostModel(
             Duration.ofNanos(5_000),
-            0.5,
+            3,
             Duration.ofNanos(5_000),
-            0.5,
+            3,
             Duration.ofNanos(1_000),
-            Duration.ofNanos(1_000),
+            Duration.ofNanos(40_000),
             Duration.ofNanos(1_000),
             Duration.ofNanos(1_000),
             Duration.ofNanos(1_000),

@@ -110,7 +110,7 @@ final class BenchmarkRuns {
                 problems(result));
     }
 
-    /** Simulating each packet of a large value is slow, and without loss the window of a busy connection ends up open. */
+    /** A short run would measure slow start, although without loss the window of a busy connection ends up open. */
     private static NetworkConfig simplified(NetworkConfig network) {
         return Environment.loss(network) == 0 ? network.withCongestionControl(CongestionControl.NONE) : network;
     }

@@ -3,7 +3,6 @@ package dev.lockstep.scenario.engine;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.execution.HeapWatch;
 import dev.lockstep.measure.OperationCounts;
-import dev.lockstep.node.CongestionControl;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.workload.KeyChoice;
 import dev.lockstep.workload.KeyOwnership;
@@ -70,13 +69,9 @@ public final class HeapDemand {
     }
 
     private Part nodes() {
-        CongestionControl control = scenario.network().congestionControl();
-        String windows = control == null || control == CongestionControl.NONE
-                ? ""
-                : ", with a window of network.congestionControl for each link in use";
         return new Part(
                 cluster.ampleBytes() / 2,
-                "the size of the cluster, nodes=" + scenario.nodes() + " and clients=" + scenario.clients() + windows);
+                "the size of the cluster, nodes=" + scenario.nodes() + " and clients=" + scenario.clients());
     }
 
     private Part preloaded() {

@@ -9,7 +9,6 @@ import static java.nio.channels.SelectionKey.OP_WRITE;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static jdk.net.ExtendedSocketOptions.TCP_KEEPCOUNT;
 
-import dev.lockstep.node.CongestionControl;
 import dev.lockstep.node.CongestionWindow;
 import dev.lockstep.threads.net.Segment.Flow;
 import dev.lockstep.threads.net.Segment.Kind;
@@ -268,8 +267,8 @@ final class Connection extends Endpoint {
         }
         state = State.ESTABLISHED;
         wasEstablished = true;
-        if (tcp.congestionControl != CongestionControl.NONE && peer() != tcp.node) {
-            congestion = new NewReno(new CongestionWindow(tcp.congestionControl), out);
+        if (tcp.congestion.hasWindow() && peer() != tcp.node) {
+            congestion = new NewReno(new CongestionWindow(tcp.congestion), out);
             out.limitSegments(CongestionWindow.PACKET_BYTES);
             in.acknowledgeEvery(CongestionWindow.PACKET_BYTES);
         }
