@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import dev.lockstep.host.Observer;
-import dev.lockstep.node.LegacyContext;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Roles;
 import java.lang.reflect.Method;
@@ -225,7 +224,7 @@ class ForwardingTest {
 
     private static boolean isConvenience(Method method) {
         String name = method.getDeclaringClass().getSimpleName() + "." + method.getName();
-        return method.isDefault() && (CONVENIENCES.contains(name) || method.getDeclaringClass() == LegacyContext.class);
+        return method.isDefault() && CONVENIENCES.contains(name);
     }
 
     private record Careless(Roles roles) implements Roles {

@@ -197,12 +197,4 @@ class MemoryMatrixTest {
     void aLimitOnAnUnreadableObjectIsNotMet() {
         assertLimitIsUndecided(limited(Holder.WEAK_MAP, Extent.ALL), "WeakHashMap");
     }
-
-    @Test
-    void aReplicaThatAnOlderRevisionSparesDoesNotMeetItsLimit() {
-        RunResult result = limited(Holder.DATA_STREAM, Extent.ALL, "runtimeRevision=5");
-
-        assertThat(kills(result)).isZero();
-        assertLimitIsUndecided(result, "runtimeRevision=6");
-    }
 }

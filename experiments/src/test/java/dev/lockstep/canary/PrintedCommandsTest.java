@@ -81,7 +81,7 @@ class PrintedCommandsTest {
     @ValueSource(
             strings = {
                 "run DIR/s.yaml --set nodes=5 --set network.loss=0.01 --seeds 3..5",
-                "run DIR/s.yaml --set runtimeRevision=4 --seed 9",
+                "run DIR/s.yaml --seed 9",
                 "run raft-election --set experiment.stableHeartbeats=2 --trials 3",
                 "sweep DIR/s.yaml --set nodes=3,5 --set network.loss=0.01 --seeds 1..2",
                 "sweep DIR/trace.yaml --set workload.trace.speed=1,2 --seeds 1 --out DIR/out",

@@ -108,25 +108,11 @@ class OverlayGraphTest {
                 .contains("a graph of 4 nodes and 3 edges or no graph file,");
     }
 
-    @ParameterizedTest
-    @CsvSource({"8, 3 nodes and 2 edges", "9, 3 nodes and 2 edges", "10, 4 nodes and 3 edges"})
-    void aHeaderSelectsTheColumnsOfAnEdgeListFromRevisionTen(int revision, String graph) {
+    @Test
+    void aHeaderSelectsTheColumnsOfAnEdgeList() {
         Scenario scenario =
-                Scenario.fromYaml(rumor("{format: EDGES, edgeList: \"n,source,target\\n0,0,1\\n0,1,2\\n0,2,3\"}")
-                        .replace("nodes: 4", "nodes: 4, runtimeRevision: " + revision));
-        assertThat(SetUpText.of("one", List.of(scenario), Seeds.range(1, 1))).contains(graph);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"0 1 3\\n1 2 0\\n2 3 1\\n3 2 0", "target,source\\n0 1,2\\n1;2\\n2 3#"})
-    void revisionEightTakesTheFirstTwoColumnsOfEveryFile(String lines) {
-        String yaml = rumor("GRAPH")
-                .replace("nodes: 4", "nodes: 4, runtimeRevision: 8, overrides: [{nodes: [1], options: {k: 3}}]");
-        Scenario stored = Scenario.fromYaml(yaml.replace("GRAPH", "{edgeList: \"" + lines + "\"}"));
-        assertThat(stored.toYaml()).doesNotContain("EDGES");
-        assertThat(Runner.run(stored, 1).fingerprint())
-                .isEqualTo(Runner.run(Scenario.fromYaml(yaml.replace("GRAPH", "LINE")), 1)
-                        .fingerprint());
+                Scenario.fromYaml(rumor("{format: EDGES, edgeList: \"n,source,target\\n0,0,1\\n0,1,2\\n0,2,3\"}"));
+        assertThat(SetUpText.of("one", List.of(scenario), Seeds.range(1, 1))).contains("4 nodes and 3 edges");
     }
 
     @ParameterizedTest

@@ -12,10 +12,9 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** PBFT repairs the loss of a datagram within a few round trips. Revision 7 waits for the status interval. */
+/** PBFT repairs the loss of a datagram within a few round trips. */
 class PbftDatagramLossTest {
 
     private static final String LOSSY =
@@ -57,10 +56,11 @@ class PbftDatagramLossTest {
                 "network.bandwidth=200kbps"
             })
     void aSlowClusterSendsFewExtraMessages(String change) {
-        double before = metric(run("network.loss=0", change, "runtimeRevision=7"), "messagesPerOperation");
+        double withoutRepair =
+                metric(run("network.loss=0", change, "network.ordering=IN_ORDER"), "messagesPerOperation");
 
         assertThat(metric(run("network.loss=0", change), "messagesPerOperation"))
-                .isLessThan(1.1 * before);
+                .isLessThan(1.1 * withoutRepair);
     }
 
     @Test
@@ -81,23 +81,7 @@ class PbftDatagramLossTest {
 
     @Test
     void inOrderLinksGetNoRepair() {
-        assertThat(run("network.ordering=IN_ORDER").fingerprint())
-                .isEqualTo(run("network.ordering=IN_ORDER", "runtimeRevision=7").fingerprint());
-    }
-
-    /** The fingerprints were recorded with release 149ff8f94. */
-    @Tag("golden")
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {
-                "30dd9da734c2f771 | network.loss=0.18",
-                "65bcb93e20d8a4d9 | nodes=7;network.loss=0.05;faults=[crash: {node: [5, 6], at: 1s}]",
-                "4f0e9dd8a173177f | network.loss=0.05;network.topology.mesh.delay=125ms"
-            })
-    void revision8RepeatsItsRelease(String fingerprint, String changes) {
-        assertThat(run((changes + ";runtimeRevision=8").split(";", -1)).fingerprint())
-                .hasToString(fingerprint);
+        assertThat(run("network.ordering=IN_ORDER").messages()).doesNotContainKey("Nack");
     }
 
     private static double maxStateBytes(String links) {

@@ -44,18 +44,11 @@ class PbftLimitsTest {
     }
 
     @Test
-    void revisionNineAndAUsersOwnLanesGiveTheReleasedRun() {
-        assertThat(run(ONE_CLIENT, "runtimeRevision=9").fingerprint()).isEqualTo("bc1d98640934ae17");
-        assertThat(run(ONE_CLIENT, "options.clients.lanes=1000").fingerprint()).isEqualTo("bc1d98640934ae17");
-    }
+    void aUsersOwnLanesDoNotGrow() {
+        RunResult result = run(ONE_CLIENT, "options.clients.lanes=1000");
 
-    @Test
-    void aScenarioOfRevisionNineHasItsFormerDefault() {
-        Scenario released = Scenario.builder("pbft").runtimeRevision(9).build();
-        assertThat(released.toYaml()).contains("lanes: 1000");
-        assertThat(released.hasDefaultOptions()).isTrue();
-        assertThat(released.toBuilder().set("protocol", "raft").build().notes())
-                .noneMatch(note -> note.contains("lanes"));
+        // at five hops of 100 ms, they allow 2,000 of the 3,000 operations per second
+        assertThat(result.succeededPerSecond().get(8)).isBetween(1_800, 2_200);
     }
 
     @Test
@@ -67,26 +60,6 @@ class PbftLimitsTest {
         return ScenarioIdentity.acrossVersions(
                 ScenarioTree.parse("{protocol: pbft, options: {clients: {" + clientOptions + "}}}")
                         .toJson());
-    }
-
-    @Test
-    void aLaterRevisionReplacesTheFormerDefaultButNotAUsersValue() {
-        Record automatic = Scenario.builder("pbft").build().options();
-        Scenario released = Scenario.fromYaml("{protocol: pbft, runtimeRevision: 9}");
-        Scenario own = released.toBuilder().set("options.clients.lanes", 1000).build();
-
-        assertThat(inRevisionTen(released)).containsOnly(automatic);
-        assertThat(inRevisionTen(own)).containsOnly(own.options()).doesNotContain(automatic);
-    }
-
-    private static List<Record> inRevisionTen(Scenario scenario) {
-        return List.of(
-                scenario.toBuilder().runtimeRevision(10).build().options(),
-                scenario.toBuilder().set("runtimeRevision", 10).build().options(),
-                ScenarioTree.asWritten(scenario)
-                        .with(List.of("runtimeRevision=10"))
-                        .bind()
-                        .options());
     }
 
     @Test

@@ -47,14 +47,14 @@ class PbftRecoveryTest {
 
     @Test
     void aReplicaMayBeTheFirstToCommitABatchJustBeforeItsRecoveryCompletes() {
-        List<String> changes = List.of("options.optimizations.tentative=true", "runtimeRevision=6");
+        List<String> changes = List.of("options.optimizations.tentative=true");
 
         assertPassed(Runner.run(ScenarioTree.of(ATTACKED).with(changes).bind(), 26));
     }
 
     /** Replica 3 reports checkpoint 1 to replica 0, which recovers. Once 3 is silent, every quorum needs 0. */
     @Test
-    void aFalseCheckpointInAnEstimationStopsServiceOnlyBeforeRevision10() {
+    void aFalseCheckpointInAnEstimationDoesNotStopService() {
         Scenario scenario = Scenario.fromYaml("""
         protocol: pbft
         options:
@@ -100,16 +100,8 @@ class PbftRecoveryTest {
         duration: 14m8.9684s
         checks: {watchdog: null, synchronousHop: 91.7ms}
         """);
-        long seed = -8060179409205576695L;
-        Scenario released =
-                ScenarioTree.of(scenario).with(List.of("runtimeRevision=9")).bind();
 
-        assertPassed(Runner.run(scenario, seed));
-        assertThat(Runner.run(released, seed).violations())
-                .singleElement()
-                .extracting(Violation::detail)
-                .asString()
-                .contains("operation 16 of client 5, invoked at 7m48.9842s, had not succeeded");
+        assertPassed(Runner.run(scenario, -8060179409205576695L));
     }
 
     @Test

@@ -51,7 +51,7 @@ class ReleasedNamesTest {
                 .containsExactly(0, 1, 2, 3, 130);
     }
 
-    /** A crash and a partition have figures of their own, and so has a check that fails. Which occur depends on the run, so its revision is fixed. */
+    /** A crash and a partition have figures of their own, and so has a check that fails. */
     static SortedSet<String> resultFields() {
         SortedSet<String> fields = new TreeSet<>();
         for (String scenario : List.of("raft-quorums", "pbft-quorums")) {
@@ -62,8 +62,6 @@ class ReleasedNamesTest {
                     "--json",
                     "--set",
                     "duration=4s",
-                    "--set",
-                    "runtimeRevision=6",
                     "--history",
                     "none",
                     "--set",

@@ -33,8 +33,8 @@ record Curve(Setup setup, Parameter parameter) {
         return new Curve(setup, parameter.between(from, to));
     }
 
-    Curve inRevision(int revision) {
-        return new Curve(setup.with("runtimeRevision=" + revision), parameter);
+    Curve ofProtocol(String protocol) {
+        return new Curve(setup.ofSystem("protocol: " + protocol), parameter);
     }
 
     Scenario scenario(double x, double seconds) {

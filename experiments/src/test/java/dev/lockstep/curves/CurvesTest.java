@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.random.Mix;
 import dev.lockstep.sampling.SampleSize;
+import dev.lockstep.stranger.ProtocolCopies;
+import dev.lockstep.stranger.ProtocolCopies.Copy;
+import dev.lockstep.stranger.ProtocolCopies.Edit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
@@ -11,7 +14,6 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
@@ -48,17 +50,37 @@ class CurvesTest {
         assertThat(problems).withFailMessage(() -> problems).isEmpty();
     }
 
-    /** Each row is an artifact of revision 9, in a range of its curve. */
-    @ParameterizedTest
-    @CsvSource({
-        "raft/closed/applyMs, 0.2, 0.8, THROUGHPUT",
-        "gossip/light/periodMs, 74, 218, DELIVERY",
-    })
-    void anEarlierRuleThatCausedAStepIsFlagged(String name, double from, double to, Gauge gauge) {
-        Curve curve = Curve.named(name).between(from, to);
+    @Test
+    void aSingleThresholdForAnnouncingFirstIsFlagged() {
+        Copy stepping = ProtocolCopies.variant(
+                "raft",
+                "stepping-raft",
+                new Edit(
+                        "Replication.java",
+                        "THRESHOLDS / 2 + Math.floorMod(Mix.mix64(index), THRESHOLDS)",
+                        "THRESHOLDS"),
+                new Edit("Replication.java", "APPLY_TO_ANNOUNCE_RATIO = 1;", "APPLY_TO_ANNOUNCE_RATIO = 10;"));
 
-        assertThat(accepted.problems(Scan.of(curve.inRevision(9))))
-                .anyMatch(problem -> problem.startsWith("unexplained: " + name + " " + gauge.metric));
+        assertOnlyTheCopyIsFlagged(stepping, Curve.named("raft/closed/applyMs").between(0.2, 0.8), Gauge.THROUGHPUT);
+    }
+
+    @Test
+    void postponingForEveryOpenExchangeIsFlagged() {
+        Copy stepping = ProtocolCopies.variant(
+                "anti-entropy",
+                "stepping-gossip",
+                new Edit(
+                        "OpenExchanges.java",
+                        "stalledBeforeNanos = context.monotonicNanos() - periodNanos;",
+                        "stalledBeforeNanos = Long.MAX_VALUE;"));
+
+        assertOnlyTheCopyIsFlagged(
+                stepping, Curve.named("gossip/light/periodMs").between(74, 218), Gauge.DELIVERY);
+    }
+
+    private void assertOnlyTheCopyIsFlagged(Copy copy, Curve curve, Gauge gauge) {
+        assertThat(copy.call(() -> accepted.problems(Scan.of(curve.ofProtocol(copy.name())))))
+                .anyMatch(problem -> problem.startsWith("unexplained: " + curve.name() + " " + gauge.metric));
         assertThat(Scan.of(curve).flags()).isEmpty();
     }
 

@@ -45,6 +45,10 @@ record Setup(
         return new Setup(name + "/" + load, system, 0, length, 0, gauges, assignments);
     }
 
+    Setup ofSystem(String other) {
+        return new Setup(name, other, startSeconds, seconds, operations, gauges, assignments);
+    }
+
     Setup with(String... more) {
         return new Setup(name, system, startSeconds, seconds, operations, gauges, join(assignments, more));
     }

@@ -61,14 +61,13 @@ class DefaultNetworkTest {
         assertThat(outcome(scenario, 1)).isEqualTo(expected);
     }
 
-    @ParameterizedTest
-    @CsvSource({"10, WITHIN", "9, NOTED_WITHOUT_NEED"})
-    void aShortLosslessLinkThatItsBandwidthLimitsIsNotNoted(int revision, Outcome expected) {
+    @Test
+    void aShortLosslessLinkThatItsBandwidthLimitsIsNotNoted() {
         Scenario scenario = Scenario.fromYaml("{protocol: pbft, nodes: 4, clients: 64, duration: 4s,"
-                + " runtimeRevision: " + revision + ", network: {topology: {mesh: {delay: 1ms}}, bandwidth: 20Mbps},"
+                + " network: {topology: {mesh: {delay: 1ms}}, bandwidth: 20Mbps},"
                 + " workload: {closedLoop: {outstanding: 1, operations: {readShare: 0, valueSize: 4KiB}}}}");
 
-        assertThat(outcome(scenario, 1)).isEqualTo(expected);
+        assertThat(outcome(scenario, 1)).isEqualTo(Outcome.WITHIN);
     }
 
     @ParameterizedTest

@@ -17,7 +17,7 @@ class EarlyAnnouncementTest {
 
     private static final String LOAD = "protocol: raft, duration: 4s, workload: {closedLoop: {start: 3s}}";
 
-    /** At a ratio of 1, applying an entry costs as much as announcing it. Revision 9 has its step at 10. */
+    /** At a ratio of 1, applying an entry costs as much as announcing it. */
     @ParameterizedTest
     @CsvSource({"9, 4, 5", "5, 1, 50", "5, 4, 50"})
     void aNanosecondMoreOfApplyingChangesThroughputByLessThanOnePercent(int nodes, int clients, int messageMicros) {
@@ -31,16 +31,6 @@ class EarlyAnnouncementTest {
                     .as("at a ratio of %s", ratio)
                     .isCloseTo(throughput(cluster + applyNanos + "ns}"), withinPercentage(1));
         }
-    }
-
-    /** The fingerprints were recorded with release 0644b355d, on both sides of its threshold. */
-    @ParameterizedTest
-    @Tag("golden")
-    @CsvSource({"100us, 4a1aee045bc24489", "1ms, ddeebf445b1aeb79"})
-    void revisionNineAnnouncesFirstOnlyAboveTenTimesTheCost(String apply, String fingerprint) {
-        assertThat(run("runtimeRevision: 9, nodes: 5, clients: 4, costs: {apply: " + apply + "}")
-                        .fingerprint())
-                .isEqualTo(fingerprint);
     }
 
     private static double throughput(String fields) {

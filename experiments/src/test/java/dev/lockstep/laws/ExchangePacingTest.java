@@ -7,12 +7,15 @@ import dev.lockstep.metric.Metrics;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.stranger.ProtocolCopies;
+import dev.lockstep.stranger.ProtocolCopies.Copy;
+import dev.lockstep.stranger.ProtocolCopies.Edit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Anti-entropy postpones exchanges on slow links, but not on distant ones. Revision 7 postpones none. */
+/** Anti-entropy postpones exchanges on slow links, but not on distant ones. */
 @Tag("ci")
 class ExchangePacingTest {
 
@@ -25,7 +28,7 @@ class ExchangePacingTest {
         String fields = DISTANT.formatted(oneWayMillis);
 
         assertThat(deliverySeconds(run(fields)))
-                .isCloseTo(deliverySeconds(run(fields + ", runtimeRevision: 7")), withinPercentage(1));
+                .isCloseTo(deliverySeconds(runWithoutPacing(fields)), withinPercentage(1));
     }
 
     @Test
@@ -33,20 +36,7 @@ class ExchangePacingTest {
         String fields = "nodes: 16, clients: 16, network: {bandwidth: 2Mbps}, workload: {openLoop: {"
                 + "rate: {spike: {base: 20, peak: 1000, at: 5s, lasts: 3s}}, operations: {readShare: 0, valueSize: 1KiB}}}";
 
-        assertThat(bytes(run(fields))).isLessThan(0.75 * bytes(run(fields + ", runtimeRevision: 7")));
-    }
-
-    /** The fingerprints were recorded with release 0644b355d. */
-    @Tag("golden")
-    @Test
-    void inRevisionNineEveryOpenExchangePostpones() {
-        String slow = "nodes: 8, duration: 20s, options: {fanOut: 3},"
-                + " network: {bandwidth: 1Mbps, loss: 0.02, ordering: DATAGRAM},"
-                + " workload: {openLoop: {rate: 100, operations: {valueSize: 1KiB}}}";
-
-        assertThat(run(DISTANT.formatted(250) + ", runtimeRevision: 9").fingerprint())
-                .isEqualTo("5bc7af46a78e1aa1");
-        assertThat(run(slow + ", runtimeRevision: 9").fingerprint()).isEqualTo("0bcccdf55348b3de");
+        assertThat(bytes(run(fields))).isLessThan(0.75 * bytes(runWithoutPacing(fields)));
     }
 
     private static double deliverySeconds(RunResult result) {
@@ -59,7 +49,15 @@ class ExchangePacingTest {
                 .sum();
     }
 
+    /** Runs a copy of the protocol in which no exchange is ever open, so that none is postponed. */
+    private static RunResult runWithoutPacing(String fields) {
+        String handled = "void handled(NodeContext context, int peer, int initiator, boolean hasReplied) {";
+        Copy copy = ProtocolCopies.variant(
+                "anti-entropy", "unpaced", new Edit("OpenExchanges.java", handled, handled + " if (true) return;"));
+        return copy.call(() -> Runner.run(Scenario.fromYaml("{protocol: unpaced, " + fields + "}"), 1));
+    }
+
     private static RunResult run(String fields) {
-        return Runner.run(Scenario.fromYaml("{protocol: gossip, " + fields + "}"), 1);
+        return Runner.run(Scenario.fromYaml("{protocol: anti-entropy, " + fields + "}"), 1);
     }
 }

@@ -17,7 +17,6 @@ import dev.lockstep.measure.LatencySummary;
 import dev.lockstep.metric.MetricValues;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.node.RecordClass;
-import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.ReplicaProgress;
 import dev.lockstep.raft.RaftEvent;
@@ -226,8 +225,7 @@ final class Quantities implements ToDoubleFunction<String> {
         if (!(scenario.workload() instanceof OpenLoop open
                 && open.arrivals() == Arrivals.CONSTANT
                 && open.rate() instanceof Rate.Steady rate
-                && rate.perSecond() < 1
-                && RuntimeFeature.WHOLE_ARRIVAL_GAPS.isIn(scenario.effectiveRevision()))) {
+                && rate.perSecond() < 1)) {
             return OptionalDouble.empty();
         }
         long due = LongStream.iterate(0, arrival -> arrival + 1)

@@ -12,7 +12,6 @@ import dev.lockstep.measure.KindLatency;
 import dev.lockstep.measure.LatencySummary;
 import dev.lockstep.measure.OperationCounts;
 import dev.lockstep.network.Topology;
-import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.scenario.FaultImpact;
 import dev.lockstep.scenario.FaultWindow;
 import dev.lockstep.scenario.MachineUse;
@@ -65,12 +64,9 @@ final class RunLaws {
         run.byNic(Transit::from)
                 .values()
                 .forEach(sent -> requireFeasible("a NIC sends within its rate", sent, run::wireNanos));
-        // earlier revisions limit only the sender, and stored runs must repeat
-        if (RuntimeFeature.INBOUND_BANDWIDTH.isIn(run.scenario.effectiveRevision())) {
-            run.byNic(Transit::to)
-                    .values()
-                    .forEach(received -> requireFeasible("a NIC receives within its rate", received, run::wireNanos));
-        }
+        run.byNic(Transit::to)
+                .values()
+                .forEach(received -> requireFeasible("a NIC receives within its rate", received, run::wireNanos));
     }
 
     /** Applies to the messages that were both sent and received during a bandwidth fault on all transports. */

@@ -8,8 +8,12 @@ import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.stranger.ProtocolCopies;
+import dev.lockstep.stranger.ProtocolCopies.Copy;
+import dev.lockstep.stranger.ProtocolCopies.Edit;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -86,15 +90,6 @@ class TextbookApplyingTest {
                 .isCloseTo(capacity * 2 / 3, withinPercentage(10));
     }
 
-    @Tag("ci")
-    @Test
-    void inRevisionEightTheyApplyInTurn() {
-        RunResult result = run(SLOW + ", runtimeRevision: 8, nodes: 3, duration: 4s, " + SATURATING);
-
-        assertThat(result.fingerprint()).as("the run of 149ff8f94").isEqualTo("a99896c0f45e6a8c");
-        assertThat(result.value(Metrics.THROUGHPUT).orElseThrow()).isBetween(0.45 * CAPACITY, 0.55 * CAPACITY);
-    }
-
     @Tag("slow")
     @ParameterizedTest
     @CsvSource(
@@ -105,8 +100,19 @@ class TextbookApplyingTest {
                 "preset: etcd, costs: {apply: 1ms}, duration: 3s, " + SATURATING
             })
     void cheapApplyingAndAnApplyThreadNeedNoEarlyAnnouncement(String fields) {
-        assertThat(run(fields + ", nodes: 3, runtimeRevision: 9").fingerprint())
-                .isEqualTo(run(fields + ", nodes: 3, runtimeRevision: 8").fingerprint());
+        Copy applyingFirst = ProtocolCopies.variant(
+                "raft",
+                "applying-raft",
+                new Edit(
+                        "Replication.java",
+                        "if (followers == 0) {\n            return false;",
+                        "if (true) {\n            return false;"));
+        ScenarioTree scenario = ScenarioTree.parse("{" + fields + ", nodes: 3}");
+
+        assertThat(applyingFirst.call(() -> Runner.run(
+                                scenario.with(List.of("protocol=applying-raft")).bind(), 1)
+                        .messages()))
+                .isEqualTo(Runner.run(scenario.bind(), 1).messages());
     }
 
     private static double throughput(String fields, String oneWay, double loss, double rate, int stopSeconds) {

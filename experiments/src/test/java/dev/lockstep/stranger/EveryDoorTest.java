@@ -209,8 +209,6 @@ class EveryDoorTest {
                         @Simulated(
                                 protocol = "primary-backup",
                                 kinds = {FaultKind.CRASH, FaultKind.PARTITION},
-                                // in this revision, the first failure of the seed needs no crash
-                                set = "runtimeRevision=8",
                                 linearizability = true)
                         Scenario scenario,
                 @ForAll long seed) {

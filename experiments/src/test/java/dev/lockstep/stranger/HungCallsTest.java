@@ -76,10 +76,9 @@ class HungCallsTest {
             strings = {
                 "options: {waiter: RECEIVE, isReleased: true}",
                 "options: {waiter: BACKGROUND}",
-                "options: {waiter: BUSY}, faults: [{kill: {node: 1, at: 5ms, restartAfter: 1s}}]",
-                "options: {waiter: START}, runtimeRevision: 1"
+                "options: {waiter: BUSY}, faults: [{kill: {node: 1, at: 5ms, restartAfter: 1s}}]"
             })
-    void releasedCallsIdleThreadsAndRunsOfTheFirstRevisionAreNotReported(String scenario) {
+    void releasedCallsAndIdleThreadsAreNotReported(String scenario) {
         RunResult result = run(scenario);
 
         assertThat(result.status()).as("%s", result.checks()).isEqualTo(CheckStatus.NOT_RUN);

@@ -74,8 +74,8 @@ class UnchangedCopyTest {
 
     @Test
     void theOverwrittenValuesInTheLogOfAGossipStoreNeedNoHeap() {
-        // Revision 9 does not compact so short a log. Its values have 40 GB in each replica.
-        String yaml = "{runtimeRevision: 9, nodes: 3, duration: 42s, workload: {openLoop: {rate: 20, operations:"
+        // 40 GB of values reach each replica
+        String yaml = "{nodes: 3, duration: 42s, workload: {openLoop: {rate: 20, operations:"
                 + " {readShare: 0, valueSize: 50MB, keys: {count: 1}}}}, protocol: ";
         PayloadPlan original = PayloadPlanner.planOf(Scenario.fromYaml(yaml + "gossip}"));
         Copy copy = ProtocolCopies.unchanged("gossip");

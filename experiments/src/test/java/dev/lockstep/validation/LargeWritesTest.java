@@ -3,7 +3,6 @@ package dev.lockstep.validation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.metric.Metrics;
-import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
@@ -18,7 +17,6 @@ import org.junit.jupiter.params.provider.CsvFileSource;
 class LargeWritesTest {
 
     private static final double TARGET_FACTOR = 1.5;
-    private static final int SHARED_CONNECTION_REVISION = 5;
 
     @ParameterizedTest
     @CsvFileSource(resources = "etcd-large-writes.csv", numLinesToSkip = 1)
@@ -26,12 +24,10 @@ class LargeWritesTest {
         Cell cell = new Cell(row.getString(0), row.getInteger(1), row.getDouble(2), row.getInteger(3));
         Millis real = new Millis(parse(row.getString(7)), parse(row.getString(8)));
 
-        Millis shared = cell.simulate(SHARED_CONNECTION_REVISION);
-        Millis separate = cell.simulate(RuntimeRevision.LATEST);
+        Millis simulated = cell.simulate();
 
-        System.out.printf(
-                Locale.ROOT, "| %s | %s | %s | %.2f | %s |%n", cell, real, separate, separate.p50 / real.p50, shared);
-        assertThat(separate.p50).isBetween(real.p50 / TARGET_FACTOR, real.p50 * TARGET_FACTOR);
+        System.out.printf(Locale.ROOT, "| %s | %s | %s | %.2f |%n", cell, real, simulated, simulated.p50 / real.p50);
+        assertThat(simulated.p50).isBetween(real.p50 / TARGET_FACTOR, real.p50 * TARGET_FACTOR);
     }
 
     private static double parse(String millis) {
@@ -50,11 +46,10 @@ class LargeWritesTest {
     private record Cell(String via, int rttMillis, double loss, int valueBytes) {
 
         /** As in the measurement, only the links between members lose packets. */
-        Millis simulate(int revision) {
+        Millis simulate() {
             String yaml = String.join(
                     "\n",
                     "preset: etcd-3.4",
-                    "runtimeRevision: " + revision,
                     "nodes: 3",
                     "clients: 1",
                     "rtt: " + rttMillis + "ms",

@@ -123,7 +123,7 @@ class ZooTest {
     @Tag("full")
     @ParameterizedTest
     @ValueSource(strings = {"sequence", "view", "digest"})
-    void aReusedCertificateExposesAMissingComparisonFromRevisionSix(String field) throws Exception {
+    void aReusedCertificateExposesAMissingComparison(String field) throws Exception {
         Mutant mutant = species("pbft").mutants().stream()
                 .filter(some -> some.name().equals("certificate-of-any-" + field))
                 .findFirst()
@@ -131,20 +131,19 @@ class ZooTest {
         try (MutantCompiler compiler = new MutantCompiler()) {
             Map<String, byte[]> mutated = compiler.compile(mutant);
             for (String behaviour : List.of("forged-certificates", "wrong-" + field + "s")) {
-                assertThat(viewChanges(behaviour, 6).hunt(mutated).violation())
+                assertThat(viewChanges(behaviour).hunt(mutated).violation())
                         .as(behaviour)
                         .extracting(Violation::invariant)
                         .isEqualTo("new-view-is-proved");
-                assertThat(viewChanges(behaviour, 6).alarms()).isEmpty();
+                assertThat(viewChanges(behaviour).alarms()).isEmpty();
             }
-            assertThat(viewChanges("forged-certificates", 5).hunt(mutated).violation())
-                    .isNull();
         }
     }
 
     /** Returns one run in which the first two primaries are isolated in turn. */
-    private static Hunt viewChanges(String behaviour, int revision) {
-        JsonNode scenario = ScenarioTree.parse("""
+    private static Hunt viewChanges(String behaviour) {
+        JsonNode scenario =
+                ScenarioTree.parse("""
                 protocol: pbft
                 nodes: 4
                 duration: 4s
@@ -154,9 +153,7 @@ class ZooTest {
                   - byzantine: {node: 3, at: 0s, behaviour: BEHAVIOUR}
                   - isolate: {node: 0, at: 500ms, lasts: 700ms}
                   - isolate: {node: 1, at: 2s, lasts: 700ms}
-                """.replace("BEHAVIOUR", behaviour))
-                .with(List.of("runtimeRevision=" + revision))
-                .toJson();
+                """.replace("BEHAVIOUR", behaviour)).toJson();
         return new Hunt(Strategies.named("seeds"), List.of(scenario), new Hunt.Budget(1, 60, 0));
     }
 

@@ -118,7 +118,7 @@ mutants:
     known: model of the thesis, 5.2
     edits:
       - in: pbft/MessageRetransmission
-        replace: sendSlots(context, from, message.settledSequence());
+        replace: sendSlots(context, from, message.settledSequence(), context.monotonicNanos() - intervalNanos);
         by: ""
   # clients
   - name: one-reply-is-enough

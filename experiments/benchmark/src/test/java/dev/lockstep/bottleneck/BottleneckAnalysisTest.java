@@ -114,7 +114,7 @@ class BottleneckAnalysisTest {
     @Test
     void applyingOnTheMainThreadIsTheLimitAlthoughEveryCpuIsHalfIdle() {
         Diagnosis diagnosis =
-                diagnose(raft("runtimeRevision=8", "costs.apply=2ms", "workload.closedLoop.outstanding=10"));
+                diagnose(raft("options.persistence=SERIAL", "costs.apply=2ms", "workload.closedLoop.outstanding=10"));
 
         assertThat(suspects(diagnosis)).contains("applying").doesNotContain("CPU");
         assertThatTheLimitIs("applying", diagnosis);

@@ -17,18 +17,11 @@ class OperationCostTest {
     private static final double ALLOWED = 1.13;
 
     @ParameterizedTest
-    @CsvSource({
-        "raft, 5, false, 6, 11.52, 1490",
-        "pbft, 4, auto, 6, 35.04, 9405",
-        "raft, 5, false, , 11.54, 1490",
-        "raft, 5, auto, , 11.54, 2047",
-        "pbft, 4, auto, , 35.05, 9405"
-    })
+    @CsvSource({"raft, 5, false, 11.54, 1490", "raft, 5, auto, 11.54, 2047", "pbft, 4, auto, 35.05, 9405"})
     void anOperationTakesNoMoreEventsAndMemoryThanItDid(
-            String protocol, int nodes, String linearizability, Integer revision, double events, double bytes)
-            throws IOException {
-        String cluster = "protocol: " + protocol + ", nodes: " + nodes + ", checks: {linearizability: "
-                + linearizability + "}" + (revision == null ? "" : ", runtimeRevision: " + revision);
+            String protocol, int nodes, String linearizability, double events, double bytes) throws IOException {
+        String cluster =
+                "protocol: " + protocol + ", nodes: " + nodes + ", checks: {linearizability: " + linearizability + "}";
 
         OperationCost cost = OperationCost.of(cluster);
 

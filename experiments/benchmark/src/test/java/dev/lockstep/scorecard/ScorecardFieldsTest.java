@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 class ScorecardFieldsTest {
     /** The scorecard always chooses these itself. It runs one group, which needs no routing. */
     private static final List<String> REPLACED =
-            List.of("name", "description", "protocol", "duration", "routing", "unset");
+            List.of("name", "description", "protocol", "duration", "routing", "unset", "runtimeRevision");
 
     static final List<String> COPIED = List.of(
             "options={heartbeatInterval: 17ms}",
@@ -32,8 +32,7 @@ class ScorecardFieldsTest {
                     + " observers: {wakeUp: 0s, callback: 0s}}",
             "pauses={every: 5s, lasts: 10ms}",
             "preload={size: 1MB}",
-            "flowControl=false",
-            "runtimeRevision=4");
+            "flowControl=false");
 
     static final List<String> NOTED = List.of(
             "groups=2",

@@ -51,8 +51,7 @@ class ScorecardLoadTest {
         "nodes=400, 5, 5, 100",
         "nodes=100 workload.openLoop.operations.readShare=0.9, 5, 5, 100",
         "nodes=100 workload.openLoop.rate=500, 500, 100, 100",
-        "nodes=100 workload.openLoop.rate=2, 2, 2, 2",
-        "nodes=100 runtimeRevision=8, 500, 100, 100"
+        "nodes=100 workload.openLoop.rate=2, 2, 2, 2"
     })
     void onlyADefaultRateFollowsTheSizeAndACheapProtocolKeepsItsFaultLoad(
             String assignments, double shared, double ofPbft, double ofGossip) {

@@ -47,13 +47,7 @@ class ExperimentRunTest {
     }
 
     @Test
-    void theSweepOfAnEarlierReleaseKeepsTheShortNameOfAnUnregisteredExperiment() {
-        CatalogEntry entry = new Replicas();
-        Sweep resumed = Sweep.of(ScenarioTree.of(entry.scenario()).asOfRelease(7))
-                .experiment(entry)
-                .axis("experiment.replicas", "3");
-
-        assertThat(resumed.plan().choice().experiment()).isEqualTo("replicas");
+    void aSweepNamesAnUnregisteredExperimentByItsClass() {
         assertThat(sweep("3").plan().choice().experiment()).isEqualTo(Replicas.class.getName());
     }
 

@@ -36,16 +36,6 @@ class BroadTriesTest {
     }
 
     @Domain(LockstepDomain.class)
-    static class ReleasedRaft {
-
-        @Property(seed = "1", tries = 60)
-        void collects(
-                @ForAll @Simulated(protocol = "raft", set = "runtimeRevision=8") Scenario scenario, @ForAll long seed) {
-            TRIED.add(scenario);
-        }
-    }
-
-    @Domain(LockstepDomain.class)
     static class Pbft {
 
         @Property(seed = "1", tries = 30)
@@ -74,17 +64,6 @@ class BroadTriesTest {
                 .anyMatch(options -> options.replication().exitOnLostLog())
                 .anyMatch(options -> options.replication().separateConnections())
                 .anyMatch(options -> options.replication().workerThreads());
-    }
-
-    @Test
-    void anEarlierRevisionKeepsItsOptionsAndRepeatsItsEdgeCases() {
-        List<Scenario> tries = tries(ReleasedRaft.class);
-
-        assertThat(tries.stream().distinct()).hasSizeLessThan(tries.size());
-        assertThat(tries)
-                .map(scenario -> (RaftOptions) scenario.options())
-                .noneMatch(options -> options.requests().atMostOnce())
-                .noneMatch(options -> options.replication().workerThreads());
     }
 
     @Test

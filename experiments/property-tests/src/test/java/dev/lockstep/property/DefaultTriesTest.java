@@ -2,14 +2,12 @@ package dev.lockstep.property;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.common.hash.Hashing;
 import dev.lockstep.byzantine.Behaviours;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultType;
 import dev.lockstep.fault.NodeFault;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.scenario.Protocols;
-import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ValueCensus;
 import java.nio.file.Path;
@@ -20,7 +18,6 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.domains.Domain;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -60,12 +57,10 @@ class DefaultTriesTest {
                     "options.peers.graph.format"));
 
     private static final int MAX_NODES = 10;
-    private static final List<Try> TRIED = new ArrayList<>();
+    private static final List<Scenario> TRIED = new ArrayList<>();
 
     @TempDir
     private Path directory;
-
-    private record Try(Scenario scenario, long seed) {}
 
     private record Absent(List<String> protocols, String reason, List<String> items) {
         Absent(List<String> protocols, String reason, String... items) {
@@ -78,7 +73,7 @@ class DefaultTriesTest {
 
         @Property(seed = "1", tries = 1_000)
         void collects(@ForAll @Simulated(protocol = "raft") Scenario scenario, @ForAll long seed) {
-            TRIED.add(new Try(scenario, seed));
+            TRIED.add(scenario);
         }
     }
 
@@ -87,7 +82,7 @@ class DefaultTriesTest {
 
         @Property(seed = "1", tries = 1_000)
         void collects(@ForAll @Simulated(protocol = "pbft") Scenario scenario, @ForAll long seed) {
-            TRIED.add(new Try(scenario, seed));
+            TRIED.add(scenario);
         }
     }
 
@@ -96,35 +91,14 @@ class DefaultTriesTest {
 
         @Property(seed = "1", tries = 1_000)
         void collects(@ForAll @Simulated(protocol = "gossip") Scenario scenario, @ForAll long seed) {
-            TRIED.add(new Try(scenario, seed));
-        }
-    }
-
-    @Domain(LockstepDomain.class)
-    static class ReleasedRaft {
-
-        @Property(seed = "1", tries = 200)
-        void collects(
-                @ForAll @Simulated(protocol = "raft", set = "runtimeRevision=9") Scenario scenario, @ForAll long seed) {
-            TRIED.add(new Try(scenario, seed));
-        }
-    }
-
-    @Domain(LockstepDomain.class)
-    static class ReleasedGossip {
-
-        @Property(seed = "1", tries = 200)
-        void collects(
-                @ForAll @Simulated(protocol = "gossip", set = "runtimeRevision=9") Scenario scenario,
-                @ForAll long seed) {
-            TRIED.add(new Try(scenario, seed));
+            TRIED.add(scenario);
         }
     }
 
     @ParameterizedTest
     @ValueSource(classes = {Raft.class, Pbft.class, Gossip.class})
     void everyEdgeCaseFaultOptionAndSizeOccursOrHasAReason(Class<?> property) throws NoSuchMethodException {
-        List<Scenario> tries = tries(property).stream().map(Try::scenario).toList();
+        List<Scenario> tries = tries(property);
         Simulated simulated = property.getDeclaredMethod("collects", Scenario.class, long.class)
                 .getParameters()[0]
                 .getAnnotation(Simulated.class);
@@ -142,13 +116,6 @@ class DefaultTriesTest {
                         .count())
                 .as("tries that duplicate messages")
                 .isBetween(150L, 250L);
-    }
-
-    /** The digests are those of the same properties without {@code set} in release 0644b355d. */
-    @Test
-    void aSeedOfRevision9RepeatsItsRuns() {
-        assertThat(digestOfFirstRuns(ReleasedRaft.class)).startsWith("5357b7630e7a4270");
-        assertThat(digestOfFirstRuns(ReleasedGossip.class)).startsWith("bf76be30e92d3a43");
     }
 
     private static ValueCensus census(Protocol<?> protocol, List<Scenario> tries) {
@@ -170,15 +137,7 @@ class DefaultTriesTest {
         return census;
     }
 
-    private String digestOfFirstRuns(Class<?> property) {
-        List<String> fingerprints = tries(property).stream()
-                .limit(20)
-                .map(tried -> Runner.run(tried.scenario(), tried.seed()).fingerprint())
-                .toList();
-        return Hashing.sha256().hashUnencodedChars(fingerprints.toString()).toString();
-    }
-
-    private List<Try> tries(Class<?> property) {
+    private List<Scenario> tries(Class<?> property) {
         TRIED.clear();
         assertThat(PropertyRun.of(property, directory).failure()).isEmpty();
         return List.copyOf(TRIED);

@@ -34,8 +34,6 @@ class ExploredSpaceTest {
 
         void fixedDuration(@Simulated(protocol = "echo", duration = "20s") Scenario scenario);
 
-        void older(@Simulated(protocol = "echo", set = "runtimeRevision=5") Scenario scenario);
-
         void crashes(@Simulated(protocol = "raft", kinds = FaultKind.CRASH) Scenario scenario);
 
         void limited(
@@ -76,11 +74,9 @@ class ExploredSpaceTest {
     }
 
     @Test
-    void aDurationOrAnOlderRevisionGivesOnlyBoundedRuns() {
-        for (String name : List.of("fixedDuration", "older")) {
-            assertThat(sample(name, 3))
-                    .isEqualTo(values(ScenarioSpace.of(annotation(name)).scenarios(), 3));
-        }
+    void aDurationGivesOnlyBoundedRuns() {
+        assertThat(sample("fixedDuration", 3))
+                .isEqualTo(values(ScenarioSpace.of(annotation("fixedDuration")).scenarios(), 3));
     }
 
     @Test
@@ -116,17 +112,6 @@ class ExploredSpaceTest {
                 .map(protocol -> ExploredTry.marked(Scenario.fromYaml("{protocol: " + protocol + rest)))
                 .map(scenario -> attempt(property("defaults"), scenario, body))
                 .containsExactly(Status.SATISFIED, Status.FALSIFIED);
-    }
-
-    @Test
-    void onlyASeedWithoutARevisionGetsANote() {
-        for (String name : List.of("fixedDuration", "older")) {
-            RunningProperty property = property(name);
-            ExploredSpace.scenarios(annotation(name), property);
-
-            assertThat(property.repeatedSeed().note(false)).isEmpty();
-            assertThat(property.repeatedSeed().note(true).isEmpty()).isEqualTo(name.equals("older"));
-        }
     }
 
     @Test

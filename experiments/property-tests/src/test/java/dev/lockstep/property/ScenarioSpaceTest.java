@@ -49,10 +49,8 @@ class ScenarioSpaceTest {
     @Simulated(protocol = "echo", set = "duration=4s")
     private static final class Brief {}
 
-    @Simulated(
-            protocol = "echo",
-            set = {"duration=4s", "runtimeRevision=6"})
-    private static final class ShortInRevision6 {}
+    @Simulated(protocol = "echo", set = "runtimeRevision=7")
+    private static final class InRevision7 {}
 
     @Simulated(protocol = "echo", recovery = "30s", set = "duration=2m")
     private static final class Lasting {}
@@ -84,11 +82,16 @@ class ScenarioSpaceTest {
             set = {"nodes=6", "groups=2", "clients=4"})
     private static final class TwoGroups {}
 
+    @Test
+    void anEarlierRevisionIsRejectedWithTheCommitThatRepeatsIt() {
+        assertThatThrownBy(() -> sample(InRevision7.class, 1))
+                .hasMessageContainingAll("runtimeRevision=7", "commit 4c4e9e5ab");
+    }
+
     @Tag("ci")
     @Test
     void faultsAreGeneratedForAFixedDuration() {
         assertThat(lastFaultMillis(Brief.class)).isBetween(1L, 3_000L);
-        assertThat(lastFaultMillis(ShortInRevision6.class)).isBetween(1L, 3_000L);
         assertThat(lastFaultMillis(Lasting.class)).isBetween(20_000L, 89_000L);
         assertThat(lastFaultMillis(FixedRecovery.class)).isBetween(1L, 7_000L);
         assertThat(sample(ShortWithoutFaults.class, 5))

@@ -226,22 +226,6 @@ class NoteReportTest {
                 .isEqualTo(kinds);
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "gossip, 30, 5, true",
-        "gossip, 5, 5, false",
-        "gossip, 30, 6, false",
-        "rumor, 5, 5, true",
-        "pbft, 30, 5, false"
-    })
-    void anEarlierRevisionNotesDistantReplicas(String protocol, int clients, int revision, boolean isNoted) {
-        Scenario scenario = Scenario.fromYaml("{nodes: 5, protocol: " + protocol + ", clients: " + clients
-                + ", runtimeRevision: " + revision + ", " + WAN + "}");
-
-        assertThat(scenario.notes().stream().anyMatch(note -> note.contains("a distant one")))
-                .isEqualTo(isNoted);
-    }
-
     @Tag("full")
     @Test
     void theRegionsOfTheLeadersAreCounted() {

@@ -247,10 +247,16 @@ class FittedCostsTest {
     }
 
     @Test
-    void anotherRevisionThanTheFittedOneIsNoted() {
-        assertThat(Scenario.fromYaml("protocol: echo\nruntimeRevision: 5\ncosts: " + costs)
-                        .notes())
-                .anyMatch(note -> note.contains("may not apply to revision 5"));
+    void costsThatWereFittedInAnEarlierRevisionApplyWithANote() throws IOException {
+        Path fit = Path.of(costs);
+        Files.writeString(fit, Files.readString(fit).replaceFirst("runtimeRevision: \\d+", "runtimeRevision: 5"));
+
+        Scenario scenario = Scenario.fromYaml("protocol: echo\ncosts: " + costs);
+
+        assertThat(scenario.costs()).isEqualTo(BEST.costs());
+        assertThat(scenario.notes())
+                .anyMatch(note -> note.contains(
+                        "fitted in runtime revision 5, and may not apply to revision " + RuntimeRevision.LATEST));
     }
 
     @Test

@@ -135,12 +135,10 @@ public class EpisodeStrategyTest {
     }
 
     @Test
-    void episodesNeedAQuorumAFreeLoadAndRevisionSix() {
+    void episodesNeedAQuorumAndAFreeLoad() {
         assertThat(episodes("protocol: raft").isPossible()).isTrue();
         assertThat(episodes("protocol: swim").isPossible()).isFalse();
         assertThat(episodes("protocol: raft", "workload.openLoop.rate=5").isPossible())
-                .isFalse();
-        assertThat(episodes("{protocol: raft, runtimeRevision: 5}").isPossible())
                 .isFalse();
     }
 

@@ -57,7 +57,7 @@ record Exclusion(List<String> protocols, List<String> items, String reason) {
             of(ANY, "names the user's own class, so it is kept as the scenario sets it", "network.model"),
             of(ANY, "limits what is generated", "faultModel"),
             of(ANY, "without it, retries can overload a correct cluster for ever", "flowControl"),
-            of(ANY, "only repeats the runs of earlier releases", "runtimeRevision"),
+            of(ANY, "only records where a file comes from", "runtimeRevision"),
             of(ANY, "follows from the keys that are generated", "routing"),
             of(ANY, "changes only timing, which slow faults and overrides vary", "costs", "disk", "process"),
             of(ANY, "changes only the order of simultaneous events, as shuffleTies does", "logicalProcesses"),

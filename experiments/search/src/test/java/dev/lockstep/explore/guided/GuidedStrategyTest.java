@@ -287,9 +287,8 @@ class GuidedStrategyTest {
     }
 
     @Test
-    void longRunsOfPlainNodesRankBelowShortOnesOnlyFromRevisionSix() {
+    void longRunsOfPlainNodesRankBelowShortOnes() {
         assertThat(priorities(BASE)).containsEntry(RunFamily.SHORT, 1.0).containsEntry(RunFamily.LONG, 0.5);
-        assertThat(priorities(BASE.toBuilder().runtimeRevision(5).build())).containsEntry(RunFamily.LONG, 2.0);
     }
 
     private static Map<RunFamily, Double> priorities(Scenario base) {
