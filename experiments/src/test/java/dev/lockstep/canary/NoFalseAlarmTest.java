@@ -40,7 +40,7 @@ class NoFalseAlarmTest {
     }
 
     @Test
-    void finalReadsAreUndecidedWhileADiskIsStillSaturated() throws IOException {
+    void finalReadsOutlastTheBacklogOfASaturatedDisk() throws IOException {
         Subject server = cells.subject(EntryPoint.WHOLE_SERVER, "canary", Environment.SLOW_DISKS, 4)
                 .asWholeServer()
                 .with("options.client.connections=32");
@@ -50,10 +50,6 @@ class NoFalseAlarmTest {
         assertThat(afterTheBacklog.failed()).as(afterTheBacklog.text()).isFalse();
         assertThat(Commands.run(server).text())
                 .containsPattern("final-reads +passed")
-                .doesNotContain("violation of");
-        // failed reads do not prolong the final phase of this revision
-        assertThat(Commands.run(server.with("runtimeRevision=5")).text())
-                .contains("UNDECIDED", "but the disk of", "increase options.finalReads")
                 .doesNotContain("violation of");
     }
 

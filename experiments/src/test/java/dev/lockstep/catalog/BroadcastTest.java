@@ -77,12 +77,9 @@ class BroadcastTest {
         assertThat(figure(result, "messagesBroadcast")).isBetween(messages - 1.0, messages + 1.0);
     }
 
-    /** The fingerprints were recorded with release 149ff8f94. */
-    @Tag("golden")
     @ParameterizedTest
-    @CsvSource({"5, TREE, 0, 47f963ff690591e1", "12, FLOOD, 0.02, 8a5f83882fbaa33d"})
-    void revisionEightRepeatsAPartitionAndALastingSplitHasANote(
-            int nodes, Dissemination dissemination, String loss, String fingerprint) {
+    @CsvSource({"5, TREE, 0", "12, FLOOD, 0.02"})
+    void theOverlayMergesAfterAPartition(int nodes, Dissemination dissemination, String loss) {
         Scenario scenario = Scenario.fromYaml("""
                 protocol: broadcast
                 nodes: %d
@@ -92,12 +89,8 @@ class BroadcastTest {
                 faults: [partition: {at: 8s, lasts: 15s, groups: [40%%, rest]}]
                 duration: 45s
                 """.formatted(nodes, dissemination, loss));
-        RunResult released = Runner.run(scenario.toBuilder().runtimeRevision(8).build(), 1);
-        RunNote split = new RunNote(RunNote.Kind.SPLIT_OVERLAY, "", 2);
 
-        assertThat(released.fingerprint()).isEqualTo(fingerprint);
-        assertThat(RunNotes.of(released).all().contains(split)).isEqualTo(nodes == 5);
-        assertThat(RunNotes.of(Runner.run(scenario, 1)).all()).noneMatch(note -> note.kind() == split.kind());
+        assertThat(hasNoteOnSplit(Runner.run(scenario, 1))).isFalse();
     }
 
     @ParameterizedTest
@@ -111,6 +104,11 @@ class BroadcastTest {
                 """.formatted(duration)), 1);
 
         assertThat(figure(result, "overlayParts")).isEqualTo(parts);
+        assertThat(hasNoteOnSplit(result)).isEqualTo(parts == 2);
+    }
+
+    private static boolean hasNoteOnSplit(RunResult result) {
+        return RunNotes.of(result).all().stream().anyMatch(note -> note.kind() == RunNote.Kind.SPLIT_OVERLAY);
     }
 
     private static RunResult run(Dissemination dissemination) {

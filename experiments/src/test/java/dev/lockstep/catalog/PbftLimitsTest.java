@@ -48,7 +48,7 @@ class PbftLimitsTest {
         RunResult result = run(ONE_CLIENT, "options.clients.lanes=1000");
 
         // at five hops of 100 ms, they allow 2,000 of the 3,000 operations per second
-        assertThat(result.succeededPerSecond().get(8)).isBetween(1_800, 2_200);
+        assertThat(result.succeededPerSecond().get(8)).isBetween(1_800L, 2_200L);
     }
 
     @Test

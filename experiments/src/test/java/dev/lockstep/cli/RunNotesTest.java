@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("ci")
 class RunNotesTest {
     private static final String SCENARIO =
-            "{protocol: raft, nodes: 3, clients: 1, duration: 5s, runtimeRevision: 5, workload: {openLoop: {rate: 50}},"
+            "{protocol: raft, nodes: 3, clients: 1, duration: 5s, presetNotes: [assumed a version], workload: {openLoop: {rate: 50}},"
                     + " options: {electionTimeoutMin: 150ms, electionTimeoutMax: 300ms, heartbeatInterval: 50ms}, faults: [crash: {node: leader, at: 2s}]}";
 
     @TempDir
@@ -104,7 +104,7 @@ class RunNotesTest {
     private static void assertNoted(String output) {
         assertThat(output.replaceAll("\\s+", " "))
                 .containsOnlyOnce("clients with options.retryTimeout=1s waited ")
-                .containsOnlyOnce("defaults of an earlier release")
+                .containsOnlyOnce("assumed a version")
                 .containsPattern("the latest is \\d+ \\(in \\d+ runs\\)");
     }
 

@@ -2,8 +2,8 @@ package dev.lockstep.stranger;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.lockstep.cli.CapturedOutput;
 import dev.lockstep.cli.Lockstep;
 import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.protocol.Protocol;
@@ -15,7 +15,6 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.store.RunFile;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.PrintStream;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -29,9 +28,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Stored runs of threaded guests repeat although the thread runtime changes. */
+/** A revision records where a file comes from. It selects no behaviour. */
 class RuntimeRevisionTest {
+    private static final String FIELDS = "protocol: raft, nodes: 3, duration: 2s, workload: {openLoop: {rate: 50}}";
+    private static final String COMMIT = "commit 4c4e9e5ab";
+
     private final ClassLoader usual = Thread.currentThread().getContextClassLoader();
 
     @TempDir
@@ -57,57 +61,118 @@ class RuntimeRevisionTest {
         Thread.currentThread().setContextClassLoader(usual);
     }
 
-    @Test
-    void aReleasedCapsuleRepeatsWithItsFingerprint() {
-        assumeTrue(Runtime.version().feature() == 17, "the capsule was written on JDK 17");
-        Capsule capsule = Capsule.read(released);
+    @ParameterizedTest
+    @ValueSource(strings = {"raft", "pbft", "gossip"})
+    void aScenarioOfAnEarlierRevisionGivesTheSameRunAsOneThatNamesNone(String protocol) {
+        String fields = "protocol: " + protocol + ", duration: 2s, workload: {openLoop: {rate: 50}}";
 
-        assertThat(Runner.run(capsule.resolvedScenario(), capsule.seed()).fingerprint())
-                .isEqualTo(capsule.fingerprint());
+        for (int revision : new int[] {1, 7, RuntimeRevision.LATEST}) {
+            assertThat(fingerprint(fields + ", runtimeRevision: " + revision)).isEqualTo(fingerprint(fields));
+        }
     }
 
     @Test
-    @Tag("ci")
-    void theShrunkFilesOfAReleasedCapsuleKeepTheFirstRevision() throws IOException {
-        assumeTrue(Runtime.version().feature() == 17, "the capsule was written on JDK 17");
-        PrintStream ignored = new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
+    void aFileOfAnEarlierRevisionRunsWithANoteThatNamesTheCommit() throws IOException {
+        String file = file("{" + FIELDS + ", runtimeRevision: 7}");
 
-        Lockstep.execute(new String[] {"shrink", released.toString(), "--runs", "5"}, ignored, ignored);
+        assertThat(execute(0, "run", file)).contains("saved in revision 7", COMMIT);
+        assertThat(execute(0, "run", file, "--json"))
+                .containsPattern("\"runtimeRevision\" ?: ?" + RuntimeRevision.LATEST + "\\b");
+    }
+
+    @Test
+    void aFileOfTheCurrentRevisionHasNoNote() {
+        assertThat(Scenario.fromYaml("{" + FIELDS + ", runtimeRevision: " + RuntimeRevision.LATEST + "}")
+                        .notes())
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "run --set runtimeRevision=7",
+                "sweep --set runtimeRevision=7",
+                "sweep --set runtimeRevision=7,8",
+                "compare --arm runtimeRevision=7",
+                "explore --set runtimeRevision=7"
+            })
+    void aRequestForAnEarlierRevisionIsRejectedWithTheCommit(String command) throws IOException {
+        String[] words = command.split(" ", -1);
+
+        assertThat(execute(2, words[0], file("{" + FIELDS + "}"), words[1], words[2]))
+                .contains("runtimeRevision=7", COMMIT);
+    }
+
+    @Test
+    void aFileThatVariesTheRevisionIsRejected() throws IOException {
+        assertThat(execute(2, "sweep", file("{" + FIELDS + ", vary: {runtimeRevision: [7, 8]}}")))
+                .contains("runtimeRevision=7", COMMIT);
+    }
+
+    @Test
+    void aBuilderRejectsAnEarlierRevision() {
+        assertThatThrownBy(
+                        () -> Scenario.builder("raft").set("runtimeRevision", 7).build())
+                .hasMessageContainingAll("runtimeRevision=7", COMMIT);
+    }
+
+    @Test
+    void aRevisionOfALaterReleaseIsRejected() throws IOException {
+        int later = RuntimeRevision.LATEST + 1;
+        String message = "runtimeRevision=" + later + " must be between 1 and " + RuntimeRevision.LATEST;
+
+        assertThat(execute(2, "run", file("{" + FIELDS + ", runtimeRevision: " + later + "}")))
+                .contains(message);
+        assertThat(execute(2, "run", file("{" + FIELDS + "}"), "--set", "runtimeRevision=" + later))
+                .contains(message);
+    }
+
+    @Tag("ci")
+    @Test
+    void aThreadedCapsuleOfTheFirstRevisionFailsAgain() {
+        assertThat(execute(1, "replay", released.toString())).contains("last boot", "revision 1", COMMIT);
+    }
+
+    @Tag("ci")
+    @Test
+    void theShrunkFilesOfAnEarlierCapsuleNameTheCurrentRevision() throws IOException {
+        execute(1, "shrink", released.toString(), "--runs", "5");
 
         try (Stream<Path> files = Files.list(directory)) {
             assertThat(files.filter(file -> file.toString().matches(".*([.]yaml|[.]java|shrunk[.]json)")))
                     .hasSize(3)
-                    .allSatisfy(file -> assertThat(file).content().containsPattern("runtimeRevision\"?: ?1"));
+                    .allSatisfy(file -> assertThat(file)
+                            .content()
+                            .containsPattern("runtimeRevision\"?: ?" + RuntimeRevision.LATEST + "\\b"));
         }
     }
 
     @Tag("ci")
     @Test
-    void aNewRunUsesAndStoresTheLatestRevision() {
-        Scenario first = Capsule.read(released).resolvedScenario();
-        Run run = Runner.prepare(first.toBuilder().runtimeRevision(null).build(), 1);
+    void aNewRunOfAnEarlierScenarioIsStoredWithTheCurrentRevision() {
+        Run run = Runner.prepare(Capsule.read(released).resolvedScenario(), 1);
         RunResult result = run.execute(ProgressListener.NONE);
         Scenario stored = RunFile.read(RunFile.of(run, result).write(directory)).resolvedScenario();
 
         assertThat(stored.runtimeRevision()).isEqualTo(RuntimeRevision.LATEST);
-        assertThat(result.fingerprint())
-                .isEqualTo(Runner.run(stored, 1).fingerprint())
-                .isNotEqualTo(Runner.run(first, 1).fingerprint());
+        assertThat(Runner.run(stored, 1).fingerprint()).isEqualTo(result.fingerprint());
     }
 
-    @Test
-    void theLatestRevisionIsImpliedForAProtocolWithoutThreads() {
-        Run run = Runner.prepare(Scenario.fromYaml("{protocol: raft, clients: 0, duration: 10ms}"), 1);
-
-        assertThat(RunFile.of(run, run.execute(ProgressListener.NONE))
-                        .resolvedScenario()
-                        .runtimeRevision())
-                .isNull();
+    private static String fingerprint(String fields) {
+        return Runner.run(Scenario.fromYaml("{" + fields + "}"), 1).fingerprint();
     }
 
-    @Test
-    void aRevisionOfALaterReleaseIsRejected() {
-        assertThatThrownBy(() -> Scenario.fromYaml("{protocol: witness, runtimeRevision: 99}"))
-                .hasMessageContaining("runtimeRevision=99 must be between 1 and");
+    private String file(String yaml) throws IOException {
+        return Files.writeString(directory.resolve("scenario.yml"), yaml).toString();
+    }
+
+    /** Returns what a command prints, on one line. */
+    private static String execute(int exitCode, String... arguments) {
+        CapturedOutput output = new CapturedOutput();
+        PrintStream out = new PrintStream(output, true, StandardCharsets.UTF_8);
+        int actual = Lockstep.execute(arguments, out, out);
+        String text = output.toString(StandardCharsets.UTF_8);
+        assertThat(actual).as(text).isEqualTo(exitCode);
+        return text.replaceAll("\\s+", " ");
     }
 }

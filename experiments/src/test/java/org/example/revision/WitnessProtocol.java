@@ -8,8 +8,7 @@ import dev.lockstep.protocol.RecordMessage;
 import dev.lockstep.threads.GuestProgram;
 
 /**
- * Guests that put their schedule, hashes and recovered files into the fingerprint. A released capsule depends on the
- * behaviour of this package, so do not change it.
+ * Guests that put their schedule, hashes and recovered files into the fingerprint. A released capsule names this protocol.
  */
 public final class WitnessProtocol implements Protocol<WitnessProtocol.Options> {
     /** A node fails at this boot. */

@@ -53,24 +53,6 @@ class VariedSettingsTest {
     }
 
     @Test
-    void aSweepOfAnEarlierReleaseResumesWithItsFullRate(@TempDir Path directory) {
-        String yaml = "{protocol: pbft, nodes: 100, workload: {openLoop: {operations: {readShare: 0}}}}";
-        ScenarioTree requested = ScenarioTree.of(ScenarioTree.parse(yaml).bind());
-        ScenarioTree former = ScenarioTree.of(ScenarioTree.parse(yaml)
-                        .with(List.of("workload.openLoop.rate=1000"))
-                        .bind())
-                .asOfRelease(8);
-        SweepPlan begun = Sweep.of(former).axis("nodes", "13", "100").plan();
-        SweepFolder.create(directory, begun).close();
-        SweepPlan resumed = Sweep.of(StoredSweep.resumedBase(directory, requested))
-                .axis("nodes", "13", "100")
-                .plan();
-
-        assertThat(resumed.cells()).isEqualTo(begun.cells());
-        assertThat(SweepFolder.requireSame(directory, resumed)).isEqualTo(directory);
-    }
-
-    @Test
     void aProtocolWithoutAVariedOptionIsSimulatedOnce() {
         List<SweepRun> runs = new ArrayList<>();
         SweepResult result = Sweep.of(SHORT)
