@@ -101,7 +101,7 @@ class TextbookRepairTest {
         RunResult result = Runner.run(scenario, seed);
         // progress is undecided if the run ends during a long repair, so the throughput must show it
         assertThat(result.status()).isIn(CheckStatus.PASSED, CheckStatus.UNDECIDED);
-        assertThat(result.operationsPerSecond()).isGreaterThan(0.8 * rate);
+        assertThat(result.wholeRunOperationsPerSecond()).isGreaterThan(0.8 * rate);
         return MetricValues.of(result).get("latencyP50Millis").doubleValue();
     }
 }

@@ -171,8 +171,10 @@ final class Lines {
             ObjectNode parts = JsonNodeFactory.instance.objectNode();
             for (RecordComponent component : RecordClass.of(RunResult.class).components()) {
                 Object value = RecordClass.value(result, component);
-                if (value != null && !PER_NODE_FIELDS.contains(component.getName())) {
-                    parts.set(component.getName(), LockstepMapper.json().toTree(value));
+                if (value != null && !PER_NODE_FIELDS.contains(LockstepMapper.fieldName(component))) {
+                    parts.set(
+                            LockstepMapper.fieldName(component),
+                            LockstepMapper.json().toTree(value));
                 }
             }
             return parts;

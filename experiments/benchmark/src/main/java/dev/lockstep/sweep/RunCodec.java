@@ -146,7 +146,7 @@ final class RunCodec {
     /** Adds the lists and maps that rows from earlier releases lack. */
     private static void addMissingCollections(ObjectNode result) {
         for (RecordComponent component : RecordClass.of(RunResult.class).components()) {
-            String name = component.getName();
+            String name = LockstepMapper.fieldName(component);
             if (result.has(name) || component.getAnnotatedType().isAnnotationPresent(Nullable.class)) {
                 continue;
             }

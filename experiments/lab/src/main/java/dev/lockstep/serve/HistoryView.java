@@ -122,11 +122,11 @@ final class HistoryView {
     private static <R extends Record> R bind(JsonNode result, Class<R> type, Scenario scenario) {
         ObjectNode whole = result.deepCopy();
         for (RecordComponent component : RecordClass.of(type).components()) {
-            if (whole.path(component.getName()).isMissingNode()) {
+            if (whole.path(LockstepMapper.fieldName(component)).isMissingNode()) {
                 if (List.class.isAssignableFrom(component.getType())) {
-                    whole.putArray(component.getName());
+                    whole.putArray(LockstepMapper.fieldName(component));
                 } else if (Map.class.isAssignableFrom(component.getType())) {
-                    whole.putObject(component.getName());
+                    whole.putObject(LockstepMapper.fieldName(component));
                 }
             }
         }

@@ -23,6 +23,7 @@ import dev.lockstep.library.Libraries;
 import dev.lockstep.node.Internal;
 import java.io.IOException;
 import java.io.Writer;
+import java.lang.reflect.RecordComponent;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +46,12 @@ public final class LockstepMapper {
         this.factory = factory;
         this.mapper = factory.get();
         this.isYaml = mapper instanceof YAMLMapper;
+    }
+
+    /** Returns the name that a record component has in a document. */
+    public static String fieldName(RecordComponent component) {
+        FieldName name = component.getAnnotation(FieldName.class);
+        return name == null ? component.getName() : name.value();
     }
 
     /** Returns the JSON mapper, which writes each value on a single line. */

@@ -96,7 +96,7 @@ final class RecordDeserializer extends StdDeserializer<Object> {
         List<@Nullable Object> values = new ArrayList<>();
         UnsetFields unset = type.unset(base);
         for (RecordComponent component : type.components()) {
-            String name = component.getName();
+            String name = LockstepMapper.fieldName(component);
             JsonNode node = tree.get(name);
             if (node != null && isAutomatic(name, node)) {
                 Object defaults = type.defaults();
@@ -159,7 +159,7 @@ final class RecordDeserializer extends StdDeserializer<Object> {
     private @Nullable Object component(
             RecordComponent component, @Nullable JsonNode node, DeserializationContext context, @Nullable Object base)
             throws IOException {
-        String name = component.getName();
+        String name = LockstepMapper.fieldName(component);
         Object before = base == null ? null : RecordClass.value(base, component);
         if (node == null && (base != null || RecordType.isNullable(component))) {
             return before;

@@ -43,7 +43,7 @@ final class RecordType {
         boolean tracksFields = !all.isEmpty() && all.get(all.size() - 1).getType() == UnsetFields.class;
         this.components = tracksFields ? all.subList(0, all.size() - 1) : all;
         this.unset = tracksFields ? all.get(components.size()) : null;
-        this.names = components.stream().map(RecordComponent::getName).toList();
+        this.names = components.stream().map(LockstepMapper::fieldName).toList();
         this.defaults = staticMethod(type, "defaults", type);
         this.presets = staticMethod(type, "presets", SortedMap.class);
     }

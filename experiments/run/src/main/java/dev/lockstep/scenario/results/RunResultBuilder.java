@@ -114,7 +114,6 @@ public final class RunResultBuilder {
     RunResultBuilder() {}
 
     /** Implements {@link RealResult#asRunResult}. */
-    @SuppressWarnings("deprecation") // copies every component
     public static RunResult from(RealResult real, List<RunNote> caveats) {
         RunResultBuilder result = new RunResultBuilder();
         result.scenario = real.scenario();
@@ -135,13 +134,13 @@ public final class RunResultBuilder {
         result.decisions = real.decisions();
         result.operations = real.operations();
         result.errors = ImmutableSortedMap.of();
-        result.latency = real.latency();
+        result.latency = real.wholeRunLatency();
         result.latencyHistogram = real.latencyHistogram();
-        result.latencyByGroup = real.latencyByGroup();
+        result.latencyByGroup = real.wholeRunLatencyByGroup();
         result.latencyOverTime = real.latencyOverTime();
         result.phases = List.of();
         result.succeededPerSecond = real.succeededPerSecond();
-        result.operationsPerSecond = real.operationsPerSecond();
+        result.operationsPerSecond = real.wholeRunOperationsPerSecond();
         result.degradation = real.degradation();
         result.messages = real.messages();
         result.drops = real.drops();
