@@ -31,6 +31,7 @@ import dev.lockstep.cli.study.MergeCommand;
 import dev.lockstep.cli.study.SaturateCommand;
 import dev.lockstep.cli.study.SweepCommand;
 import dev.lockstep.cli.study.TuneCommand;
+import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.library.Libraries;
 import dev.lockstep.library.OutdatedLibraryException;
 import dev.lockstep.node.Internal;
@@ -149,7 +150,9 @@ public final class Lockstep {
         }
         CommandLine commandLine = commandLine(terminal, firstAfterProtocols(args), watched);
         try {
-            return commandLine.execute(args);
+            return commandLine.setExpandAtFiles(false).execute(ArgumentFiles.expand(args));
+        } catch (InvalidInputException e) {
+            return Failures.reportInvalidInput(List.of(String.valueOf(e.getMessage())), terminal);
         } catch (Error e) {
             // picocli handles only exceptions, not errors such as a protocol's stack overflow or an exhausted heap
             return Failures.defect(e, terminal);

@@ -44,7 +44,7 @@ final class EdnReader {
                 descend();
                 next();
                 depth--;
-            } else if (Character.isWhitespace(c) || c == ',' || c == '\uFEFF' || c == '\0') {
+            } else if (Character.isWhitespace(c) || c == ',') {
                 line += c == '\n' ? 1 : 0;
                 at++;
             } else {

@@ -33,11 +33,11 @@ final class HistoryText {
     private static final Pattern LOGGED =
             Pattern.compile("(?:^|[\\s:])(?!type\\s)\"?(\\w[\\w.-]*)\"?\\s+:(invoke|ok|fail|info)\\s+:([^\\s]+)(.*)$");
 
-    private static final Pattern JSON_BEGIN = Pattern.compile("[\\s\\uFEFF\\[]*\\{\\s*(\"|\\})");
-    private static final Pattern EDN_BEGIN = Pattern.compile("[\\s,\\uFEFF\\[(]*([{;]|#[\\w_{])");
+    private static final Pattern JSON_BEGIN = Pattern.compile("[\\s\\[]*\\{\\s*(\"|\\})");
+    private static final Pattern EDN_BEGIN = Pattern.compile("[\\s,\\[(]*([{;]|#[\\w_{])");
 
     /** Matches a preamble: blank lines, shell or C-style comments, and an opening Markdown code fence. */
-    private static final Pattern PREAMBLE = Pattern.compile("\\A\\uFEFF?(?:[ \\t]*(?:(?:```|//|#[ !]).*)?\\R)++");
+    private static final Pattern PREAMBLE = Pattern.compile("\\A(?:[ \\t]*(?:(?:```|//|#[ !]).*)?\\R)++");
 
     private static final Pattern FENCE_BELOW = Pattern.compile("\\R```\\s*\\z");
 

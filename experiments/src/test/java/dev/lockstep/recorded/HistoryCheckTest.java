@@ -7,6 +7,7 @@ import dev.lockstep.data.InvalidInputException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -102,11 +103,26 @@ class HistoryCheckTest {
                 ("\uFEFF" + STALE).getBytes(StandardCharsets.UTF_8),
                 ("\uFEFF" + STALE).getBytes(StandardCharsets.UTF_16LE),
                 STALE.getBytes(StandardCharsets.UTF_16),
-                (STALE + "; caf\u00e9").getBytes(StandardCharsets.ISO_8859_1),
                 packed.toByteArray())) {
             Path file = Files.write(folder.resolve("history"), bytes);
             assertThat(HistoryCheck.of(file, null, null, 1_000).contradiction()).isNotNull();
         }
+    }
+
+    @Test
+    void aHistoryInALegacyEncodingIsRejectedBecauseItsValuesCouldMerge() throws IOException {
+        String history = """
+            {:process 0 :type :invoke :f :write :value "\u0164"}
+            {:process 0 :type :ok :f :write :value "\u0164"}
+            {:process 1 :type :invoke :f :read :value nil}
+            {:process 1 :type :ok :f :read :value "\u0179"}
+            """;
+        Path file = Files.writeString(folder.resolve("history"), history, Charset.forName("windows-1250"));
+        assertThatThrownBy(() -> HistoryCheck.of(file, null, null, 1_000))
+                .hasMessageContainingAll(file.toString(), "save it as UTF-8");
+
+        Files.writeString(file, history);
+        assertThat(HistoryCheck.of(file, null, null, 1_000).contradiction()).isNotNull();
     }
 
     @Test

@@ -59,15 +59,13 @@ class RegionTableTest {
     }
 
     @Test
-    void aRegionThatIsSpeltDifferentlyInAFileOfAnotherEncodingIsToldWithTheOneThatWasAssumed(@TempDir Path folder)
-            throws IOException {
+    void aFileInALegacyEncodingIsRejectedUntilItIsSavedAsUtf8(@TempDir Path folder) throws IOException {
         Path file = folder.resolve("rtt.csv");
         String text = "from,to,rtt_ms\nP\u0159\u00EDbram,Praha,8\n";
         Files.write(file, text.getBytes(Charset.forName("windows-1250")));
         List<String> regions = List.of("P\u0159\u00EDbram", "Praha");
         assertThatThrownBy(() -> new Topology.Regions(regions, new TreeMap<>(), file.toString()))
-                .hasMessage("names[0]=P\u0159\u00EDbram must be one of Praha, P\u00F8\u00EDbram (" + file
-                        + " (windows-1252))");
+                .hasMessageContainingAll(file.toString(), "save it as UTF-8");
         Files.writeString(file, text);
         assertThat(new Topology.Regions(regions, new TreeMap<>(), file.toString()).names())
                 .isEqualTo(regions);

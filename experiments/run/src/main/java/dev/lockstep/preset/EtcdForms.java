@@ -95,7 +95,7 @@ final class EtcdForms {
     }
 
     private void readText(String written) {
-        String text = written.replace("\uFEFF", "").replaceAll("\\r\\n?", "\n").replaceAll("(?m)^```.*", "");
+        String text = written.replaceAll("\\r\\n?", "\n").replaceAll("(?m)^```.*", "");
         if (!YAML.matcher(withoutComments(text)).lookingAt()) {
             readScript(text);
             return;

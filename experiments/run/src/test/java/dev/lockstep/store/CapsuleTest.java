@@ -27,6 +27,7 @@ import dev.lockstep.workload.Arrivals;
 import dev.lockstep.workload.OpenLoop;
 import dev.lockstep.workload.OperationMix;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -88,7 +89,8 @@ class CapsuleTest {
         names.forEach(name -> turned.set(name, tree.get(name)));
         turned.put("seed", (double) capsule.seed());
         String text = editor.writerWithDefaultPrettyPrinter().writeValueAsString(turned);
-        Files.writeString(file, "\ufeff" + text.replace("  ", "\t").replaceAll("\\R", "\r\n"));
+        Files.writeString(
+                file, "\ufeff" + text.replace("  ", "\t").replaceAll("\\R", "\r\n"), StandardCharsets.UTF_16LE);
 
         assertThat(Capsule.isCapsule(file)).isTrue();
         assertThat(LockstepMapper.json().write(Capsule.read(file)))
@@ -154,8 +156,8 @@ class CapsuleTest {
         assertRefused(file, "must be a lockstep-capsule, but is a lockstep-run");
         Files.writeString(file, "{\"a\": 1}");
         assertRefused(file, "declares no format");
-        Files.write(file, new byte[] {(byte) 0xff, (byte) 0xfe, 0, 1});
-        assertRefused(file, "it is not a text file");
+        Files.write(file, new byte[] {(byte) 0xff, (byte) 0xd8, 0, 1});
+        assertRefused(file, "must be UTF-8 text");
     }
 
     @Test

@@ -98,6 +98,7 @@ public final class LockstepMapper {
 
     /** Parses the input into an untyped tree. The YAML mapper also accepts JSON, including tabs that YAML forbids. */
     public JsonNode readTree(String text) {
+        // a program may pass the result of Files.readString, which keeps a byte-order mark
         String marked = text.startsWith("\ufeff") ? text.substring(1) : text;
         JsonNode tree = isYaml ? readYaml(marked) : JsonText.read(marked);
         if (tree.isMissingNode()) {

@@ -59,10 +59,10 @@ final class JvmOptionSyntax {
         return options;
     }
 
-    /** Returns the lines that have options, without comments, byte order marks and the continuations of a shell. */
+    /** Returns the lines that have options, without comments and the continuations of a shell. */
     static List<String> linesOf(List<String> entries) {
         return entries.stream()
-                .flatMap(entry -> entry.replace("\uFEFF", "").lines())
+                .flatMap(String::lines)
                 .map(line -> QUOTES_OR_COMMENT.matcher(line).replaceAll(match -> match.group(1) == null ? "" : "$1"))
                 .map(line -> line.strip().replaceFirst("(^|\\s+)\\\\$", ""))
                 .filter(line -> !line.isEmpty())

@@ -91,8 +91,8 @@ class LaunchTest {
     }
 
     @Test
-    void aPastedFileMayHaveAByteOrderMarkCommentsAndWindowsLineEnds() {
-        String file = "\uFEFF# the heap\r\n-Xmx1g # don't raise it\r\n\r\n  -Da=\"b #c\" -Dd=e#f \\\r\n\\\n#-Xms9g\r\n";
+    void aPastedFileMayHaveCommentsAndWindowsLineEnds() {
+        String file = "# the heap\r\n-Xmx1g # don't raise it\r\n\r\n  -Da=\"b #c\" -Dd=e#f \\\r\n\\\n#-Xms9g\r\n";
 
         assertThat(JvmOptions.parse(List.of(file)).forRealProcess()).containsExactly("-Xmx1g", "-Da=b #c", "-Dd=e#f");
     }

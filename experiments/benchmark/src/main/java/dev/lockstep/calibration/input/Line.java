@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 record Line(String source, String text) {
 
     private static final Pattern TERMINAL_CODES =
-            Pattern.compile("\\e\\[[0-9;?]*[A-Za-z]|\\e][^\\a\\e]*\\a|[\\r\\uFEFF\\u200B]");
+            Pattern.compile("\\e\\[[0-9;?]*[A-Za-z]|\\e][^\\a\\e]*\\a|[\\r\\u200B]");
     private static final double MAX_NUMBER = 1e15;
 
     /** Splits text, without terminal codes, leading {@code >} and repeated spaces. A progress bar's carriage return starts no line. */
