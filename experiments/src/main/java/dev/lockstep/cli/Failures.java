@@ -9,6 +9,7 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.node.RunRejectedException;
 import dev.lockstep.report.SweepLines;
 import dev.lockstep.sweep.InvalidSweepException;
+import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +18,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.IParameterExceptionHandler;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
@@ -37,7 +39,7 @@ public final class Failures implements IExecutionExceptionHandler, IParameterExc
     public int handleExecutionException(Exception e, CommandLine commandLine, ParseResult parsed) {
         terminal.out().flush();
         if (e instanceof InvalidInputException) {
-            String message = assignmentAsOperand(commandLine, parsed).orElse(String.valueOf(e.getMessage()));
+            String message = assignmentAsOperand(commandLine).orElse(String.valueOf(e.getMessage()));
             // the log of a server that did not start keeps its lines
             terminal.err()
                     .println("lockstep: "
@@ -100,49 +102,57 @@ public final class Failures implements IExecutionExceptionHandler, IParameterExc
     public int handleParseException(ParameterException e, String[] args) {
         String message =
                 OptionNames.message(e, args).lines().findFirst().orElse("").replaceFirst("^Error: ", "");
-        Optional<String> unknownCommand = unknownCommand(e);
-        Optional<String> advice = Optional.empty();
         if (e instanceof UnmatchedArgumentException unmatched) {
-            if (unknownCommand.isPresent()) {
-                message = unknownCommand.get();
-                advice = CorrectedCommand.adviceToSave(
-                        e.getCommandLine(),
-                        List.of(args),
-                        unmatched.getUnmatched().get(0));
-            } else {
-                CorrectedCommand corrected = new CorrectedCommand(e.getCommandLine(), List.of(args));
-                if (!corrected.mistakes().isEmpty()) {
-                    message = String.join("; ", corrected.mistakes());
-                    advice = corrected.advice();
-                }
-            }
+            message = unknownCommand(unmatched)
+                    .or(() -> unknownArgument(unmatched))
+                    .orElse(message);
         }
         String help = CommandLines.mention((HelpTopics.name(e.getCommandLine()) + " --help").strip());
-        terminal.err()
-                .println("lockstep: " + message + advice.map(use -> "; " + use).orElse(" (see " + help + ")"));
+        terminal.err().println("lockstep: " + message + " (see " + help + ")");
         return ExitCode.BAD_INPUT;
     }
 
+    /** Returns the message for the first unknown option or surplus operand, if it is a field or resembles an option. */
+    private static Optional<String> unknownArgument(UnmatchedArgumentException e) {
+        String word = e.getUnmatched().get(0);
+        return fieldWithoutSet(e.getCommandLine(), word)
+                .or(() -> e.isUnknownOption() && !e.getSuggestions().isEmpty()
+                        ? Optional.of(didYouMean(word, e.getSuggestions()))
+                        : Optional.empty());
+    }
+
     /** Returns the message for an assignment that the parser took for a scenario, as in {@code compare raft pbft nodes=4}. */
-    private static Optional<String> assignmentAsOperand(CommandLine command, ParseResult parsed) {
-        if (command.getCommandSpec().positionalParameters().stream()
+    private static Optional<String> assignmentAsOperand(CommandLine command) {
+        return command.getCommandSpec().positionalParameters().stream()
                 .flatMap(operand -> operand.stringValues().stream())
-                .noneMatch(operand -> operand.contains("="))) {
+                .filter(operand -> operand.contains("=") && !new File(operand).exists())
+                .flatMap(operand -> fieldWithoutSet(command, operand).stream())
+                .findFirst();
+    }
+
+    /** Returns a pointer to {@code --set} for a word such as {@code --nodes} or {@code nodes=4}. */
+    private static Optional<String> fieldWithoutSet(CommandLine command, String word) {
+        OptionSpec set = command.getCommandSpec().findOption("--set");
+        if (set == null || set.hidden() || !(word.startsWith("-") || word.contains("="))) {
             return Optional.empty();
         }
-        CorrectedCommand corrected = new CorrectedCommand(command, List.copyOf(parsed.originalArgs()));
-        return corrected.mistakes().isEmpty()
-                ? Optional.empty()
-                : corrected.advice().map(use -> String.join("; ", corrected.mistakes()) + "; " + use);
+        List<String> options = FieldNames.paths(word.split("=", 2)[0]).stream()
+                .map(path -> "--set " + path + "=...")
+                .toList();
+        return options.isEmpty() ? Optional.empty() : Optional.of(didYouMean(word, options));
+    }
+
+    private static String didYouMean(String word, List<String> options) {
+        return word + " is unknown; did you mean " + String.join(" or ", options) + "?";
     }
 
     /** Returns the message for an unknown command name, or empty if the error has another cause. */
-    private static Optional<String> unknownCommand(ParameterException e) {
+    private static Optional<String> unknownCommand(UnmatchedArgumentException e) {
         List<String> commands = List.copyOf(e.getCommandLine().getSubcommands().keySet());
-        if (commands.isEmpty() || !(e instanceof UnmatchedArgumentException unmatched)) {
+        if (commands.isEmpty()) {
             return Optional.empty();
         }
-        String word = unmatched.getUnmatched().get(0);
+        String word = e.getUnmatched().get(0);
         return word.startsWith("-")
                 ? Optional.empty()
                 : Optional.of((e.getCommandLine().getCommand() instanceof ListCommand ? "topic=" : "command=")

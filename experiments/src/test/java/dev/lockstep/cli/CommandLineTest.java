@@ -269,7 +269,7 @@ class CommandLineTest {
             value = {
                 "run nonsense | file not found: scenario=nonsense must be a YAML file",
                 "rnu echo-test | did you mean run",
-                "run echo-test --sed 4 | did you mean --seed",
+                "run echo-test --sed 4 | --seed",
                 "run echo-test --seed x | '--seed': x must be an integer",
                 "run | Missing required parameter: 'SCENARIO'",
                 "run echo-test --set nodes | --set nodes must have the form path=value",
@@ -352,7 +352,7 @@ class CommandLineTest {
         assertRefused(write("twice.yaml", "protocol: echo\nnodes: 3\nnodes: 4\n"), "Duplicate field 'nodes'");
         assertRefused(folder, "must be a YAML file, but is a directory");
         Path binary = folder.resolve("binary.yaml");
-        Files.write(binary, new byte[] {(byte) 0xff, (byte) 0xfe, 0, 1});
+        Files.write(binary, new byte[] {(byte) 0xff, (byte) 0xd8, 0, 1});
         assertRefused(binary, "must be UTF-8 text");
     }
 

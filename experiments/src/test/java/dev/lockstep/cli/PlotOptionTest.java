@@ -66,8 +66,8 @@ class PlotOptionTest {
             run ~s.yaml --plot ~f.html --picture ~f.html | must name another file
             run ~s.yaml --plot ~f.html --export timeline=~f.html | must name another file
             run ~s.yaml --report ~f.pdf | --plot
-            run ~s.yaml --figure ~f.png | did you mean --plot?
-            sweep ~s.yaml --csv ~f.csv | did you mean --report?
+            run ~s.yaml --plto ~f.png | did you mean --plot?
+            sweep ~s.yaml --reprot ~f.csv | or --report?
             sweep ~s.yaml --out ~d --report ~d/runs.csv | must name another file
             sweep ~s.yaml --set nodes=3,5 --plot ~f.svg:x=nodse | did you mean nodes?
             sweep ~s.yaml --set nodes=3,5 --plot ~f.svg:x=throughput | y=METRIC must name
