@@ -15,6 +15,9 @@ import java.util.function.Supplier;
  * Decides whether a scenario file is worth the optimizing JIT compiler. A short run needs a third less CPU time with
  * the first-tier compiler alone, and a long one more. A JVM cannot change compilers, so the launcher
  * chooses them by the previous run of the file. If an edit has made the run long, it is {@linkplain Relaunch restarted}.
+ *
+ * <p>Without this choice, a repeated short run takes 1.6 s by the clock instead of 1.3 s (two scenarios, 0.26 and 0.37 s longer; medians of
+ * 15 alternating pairs on two idle cores, JDK 17).
  */
 final class CompilerChoice {
 
@@ -72,6 +75,13 @@ final class CompilerChoice {
     /** Runs a command. Once it has read a stream, such as a piped trace, it is not restarted: the data would be gone. */
     <T> T trackingInputs(Supplier<T> command) {
         return TextFiles.tracking(file -> hasReadStream |= Watchable.isStream(file.toString()), command);
+    }
+
+    /** Throws {@link LongRunException} if the optimizing compiler is off. The last single run says nothing about a command of several. */
+    void beforeSeveralRuns() {
+        if (isFirstTierOnly && !hasReadStream) {
+            throw new LongRunException();
+        }
     }
 
     /**

@@ -89,6 +89,15 @@ class CompilerChoiceTest {
     }
 
     @Test
+    void severalRunsAreRestartedAtOnceAndLeaveTheScenarioListed() throws IOException {
+        choice("/a", false).completed(0.5);
+
+        assertThatThrownBy(choice("/a", true)::beforeSeveralRuns).isInstanceOf(LongRunException.class);
+        assertThatCode(choice("/a", false)::beforeSeveralRuns).doesNotThrowAnyException();
+        assertThat(Files.readAllLines(file)).containsExactly("/a");
+    }
+
+    @Test
     void aRunContinuesIfItHasJustBegunIsNearlyDoneOrHasTheOptimizingCompiler() {
         assertThatCode(() -> {
                     choice("/a", true).listener(() -> 1).reached(1, 1_000, 0);
