@@ -87,10 +87,6 @@
       <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.knowm.xchart</groupId>
-      <artifactId>xchart</artifactId>
-    </dependency>
-    <dependency>
       <!-- Needed only for property tests. Users who write them supply it. -->
       <groupId>net.jqwik</groupId>
       <artifactId>jqwik-api</artifactId>

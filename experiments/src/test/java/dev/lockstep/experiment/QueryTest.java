@@ -130,8 +130,8 @@ class QueryTest {
                 .startsWith("seed,fromSeconds,untilSeconds,latencyP99Millis,\"'=a,<b>x\"\n");
         assertThat(directory.resolve("t.md")).content().contains("crash", "above");
         assertThat(directory.resolve("t.html")).content().doesNotContain("<b>x");
-        assertThat(table.chart(LATENCY_P99).getSeriesCollection())
-                .anyMatch(series -> series.getName().endsWith("lower bound"));
+        table.plot("seconds", LATENCY_P99).save(directory.resolve("f.html"));
+        assertThat(directory.resolve("f.html")).content().contains("lower bound");
         assertThatThrownBy(() -> table.save(directory.resolve("t.png"))).hasMessageContaining(".csv");
     }
 

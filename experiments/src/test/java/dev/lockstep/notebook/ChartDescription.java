@@ -1,13 +1,10 @@
 package dev.lockstep.notebook;
 
 import dev.lockstep.experiment.Figure;
-import java.awt.BasicStroke;
-import java.awt.Color;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.Locale;
 import java.util.Map;
@@ -15,27 +12,11 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
-import org.knowm.xchart.internal.chartpart.Annotation;
-import org.knowm.xchart.internal.chartpart.Chart;
-import org.knowm.xchart.internal.series.Series;
-import org.knowm.xchart.style.Styler;
 
-/**
- * Describes what a chart shows: its data, labels, annotations, axes and colours. Unlike its pixels, these do not depend
- * on the fonts or the JDK. XChart has no accessors for some of them, so this class reads fields.
- */
+/** Describes what a figure shows. Unlike its pixels, this does not depend on the fonts or the JDK. A figure has no accessors, so this class reads fields. */
 final class ChartDescription {
 
     private ChartDescription() {}
-
-    /** Returns a line for the chart and one for each series, with a name and a checksum. */
-    static String of(Chart<?, ?> chart) {
-        StringBuilder description = new StringBuilder("chart '" + chart.getTitle() + "' " + checksum(chart));
-        for (Series series : chart.getSeriesCollection()) {
-            description.append("\nseries '" + series.getName() + "' " + checksum(series));
-        }
-        return description.toString();
-    }
 
     /** Returns a checksum of the figure's data, axes and notes. */
     static String of(Figure figure) {
@@ -77,13 +58,7 @@ final class ChartDescription {
         if (value == null || value instanceof String || value instanceof Boolean || value instanceof Enum) {
             return String.valueOf(value);
         }
-        if (value instanceof Color color) {
-            return Integer.toHexString(color.getRGB());
-        }
-        if (value instanceof BasicStroke stroke) {
-            return text(Arrays.asList(stroke.getLineWidth(), stroke.getDashArray()));
-        }
-        if (value instanceof Styler || value instanceof Annotation || value instanceof Record) {
+        if (value instanceof Record) {
             return fields(value);
         }
         if (value instanceof Map<?, ?> map) {
@@ -102,7 +77,6 @@ final class ChartDescription {
                     .toList()
                     .toString();
         }
-        // Fonts, markers, the locale, formatting functions, and the layout in pixels.
         return "";
     }
 }

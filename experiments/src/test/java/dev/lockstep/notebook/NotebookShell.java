@@ -31,8 +31,6 @@ import jdk.jshell.spi.ExecutionControl;
 import jdk.jshell.spi.ExecutionControlProvider;
 import jdk.jshell.spi.ExecutionEnv;
 import org.jspecify.annotations.Nullable;
-import org.knowm.xchart.ChartEncoder;
-import org.knowm.xchart.internal.chartpart.Chart;
 
 /**
  * Runs cells as a Java kernel does: snippet by snippet, in one JShell. The snippets run in this JVM, on the class path of
@@ -40,8 +38,6 @@ import org.knowm.xchart.internal.chartpart.Chart;
  */
 final class NotebookShell implements AutoCloseable {
 
-    private static final Pattern CHART =
-            Pattern.compile("(?m)^\\s*(org\\.knowm\\.xchart\\.)?BitmapEncoder\\.getBufferedImage(?=\\()");
     private static final Pattern FIGURE = Pattern.compile("\\.image\\(\\);?\\s*$");
 
     private final Engine engine = new Engine();
@@ -105,24 +101,11 @@ final class NotebookShell implements AutoCloseable {
             add(draw((Figure) Objects.requireNonNull(evaluate(image.replaceFirst(";")))));
             return;
         }
-        Matcher call = CHART.matcher(snippet);
-        boolean isChart = call.find() && !hasCode(snippet.substring(0, call.start()));
-        Object value = evaluate(isChart ? snippet.substring(call.end()) : snippet);
-        if (isChart) {
-            add(draw((Chart<?, ?>) value));
-        } else if (value instanceof Image) {
-            throw new AssertionError(
-                    "an image must come from figure.image() or BitmapEncoder.getBufferedImage(chart):\n" + snippet);
+        Object value = evaluate(snippet);
+        if (value instanceof Image) {
+            throw new AssertionError("an image must come from figure.image():\n" + snippet);
         } else if (value != null) {
             add(Output.displayed("text/plain", value.toString()));
-        }
-    }
-
-    private static Output draw(Chart<?, ?> chart) {
-        try {
-            return Output.chart(ChartDescription.of(chart), ChartEncoder.getBytes(chart, "png"));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 

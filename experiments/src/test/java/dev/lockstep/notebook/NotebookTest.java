@@ -66,9 +66,8 @@ class NotebookTest {
     void aScenarioRunsInVirtualTimeAndOnRealThreads() throws IOException {
         List<Output> outputs = execute("real-threads.ipynb");
 
-        assertThat(charts(outputs)).isEqualTo(1);
         assertThat(Output.content(outputs))
-                .contains("simulated: checks PASSED", "real threads: checks", "latency p99")
+                .contains("simulated: checks PASSED", "real threads: checks", "latency p99", "latency p25")
                 .containsPattern("allocation per replica, B/op +[1-9]")
                 .containsPattern("heap per replica, MiB +\\d")
                 .doesNotContain("FAILED");

@@ -47,32 +47,20 @@ class StoredOutputsTest {
     }
 
     @Test
-    void aChartIsComparedByItsDataAndNotByItsPixels() throws IOException {
-        Path file = notebook("""
-                import org.knowm.xchart.*;
-                BitmapEncoder.getBufferedImage(QuickChart.getChart("t", "x", "y", "raft", null, new double[] {3, 4}));""");
-        StoredOutputs.check(file, true);
-        String otherPixels = Files.readString(file).replaceFirst("iVBOR[^\"]+", "otherPixels");
-        Files.writeString(file, otherPixels);
-
-        StoredOutputs.check(file, true);
-        assertThat(Files.readString(file)).contains("otherPixels");
-
-        Files.writeString(file, otherPixels.replace("{3, 4}", "{4, 3}"));
-        assertThatThrownBy(() -> StoredOutputs.check(file, false)).hasMessageContainingAll("is stale", "series 'raft'");
-    }
-
-    @Test
-    void aFigureIsComparedByItsData() throws IOException {
+    void aFigureIsComparedByItsDataAndNotByItsPixels() throws IOException {
         Path file = notebook("""
                 import dev.lockstep.experiment.Query;
                 import dev.lockstep.scenario.Scenario;
                 Scenario scenario = Scenario.fromYaml("{protocol: raft, duration: 4s, workload: {openLoop: {rate: 10}}}");
                 Query.of(scenario, 1).latencies().cdf().image();""");
         StoredOutputs.check(file, true);
-        assertThat(StoredOutputs.check(file, false)).singleElement().matches(Output::isChart);
+        String otherPixels = Files.readString(file).replaceFirst("iVBOR[^\"]+", "otherPixels");
+        Files.writeString(file, otherPixels);
 
-        Files.writeString(file, Files.readString(file).replace("(scenario, 1)", "(scenario, 2)"));
+        assertThat(StoredOutputs.check(file, true)).singleElement().matches(Output::isChart);
+        assertThat(Files.readString(file)).contains("otherPixels");
+
+        Files.writeString(file, otherPixels.replace("(scenario, 1)", "(scenario, 2)"));
         assertThatThrownBy(() -> StoredOutputs.check(file, false)).hasMessageContainingAll("is stale", "figure");
     }
 
