@@ -8,7 +8,8 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.store.StoredRevision;
+import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.store.StoredScenario;
 import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.RunFigures;
 import dev.lockstep.sweep.SweepPlan;
@@ -73,8 +74,7 @@ public final class BaselineRecorder implements SweepSink {
             MetricRegistry metrics = MetricRegistry.of(cell.scenario());
             BaselineCase one = new BaselineCase(
                     caseNames.apply(cell),
-                    StoredRevision.write(
-                            cell.scenario(), threaded.contains(cell.scenario().protocol())),
+                    StoredScenario.of(cell.scenario()).without(ScenarioTree.REVISION),
                     runs.get(cell.index()),
                     revisions(metrics, runs.get(cell.index())),
                     written.get(cell.scenario().name()),

@@ -7,7 +7,7 @@ import dev.lockstep.preset.Presets;
 import dev.lockstep.scenario.DefaultRate;
 import dev.lockstep.scenario.ExperimentParameters;
 import dev.lockstep.scenario.ScenarioTree;
-import dev.lockstep.store.StoredRevision;
+import dev.lockstep.store.StoredScenario;
 import dev.lockstep.sweep.ArmGrid;
 import dev.lockstep.sweep.Axis;
 import dev.lockstep.sweep.Redaction;
@@ -85,7 +85,7 @@ record StoredSide(Path folder, StoredSweep sweep, @Nullable DefaultRate sharedRa
         ScenarioTree tree = sweep.base();
         try {
             tree = tree.with(assignments);
-            return StoredRevision.write(sharedRate == null ? tree.bind() : sharedRate.shareWith(tree.bind()), true);
+            return StoredScenario.of(sharedRate == null ? tree.bind() : sharedRate.shareWith(tree.bind()));
         } catch (InvalidInputException notLoaded) {
             return tree.toJson();
         }

@@ -3,12 +3,13 @@ package dev.lockstep.recording;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.store.FileFormat;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 
 /** The naming scheme and line format of spool files. */
 final class Spool {
 
-    static final FileFormat FORMAT = new FileFormat("lockstep-spool", 2);
+    static final FileFormat FORMAT = new FileFormat("lockstep-spool", 2, List.of());
 
     static final String SESSION = "session";
     static final String SCENARIO = "scenario";

@@ -6,14 +6,13 @@ import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.measure.LatencyOverTime;
-import dev.lockstep.node.RecordClass;
 import dev.lockstep.protocol.AdministrativeAction;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.store.LockstepVersion;
-import java.lang.reflect.RecordComponent;
+import dev.lockstep.store.migration.MissingCollections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -107,7 +106,7 @@ final class RunCodec {
                 index,
                 full,
                 (ObjectNode) full.get(RESULT),
-                capsule.isObject() ? LockstepMapper.json().bind(capsule, Capsule.class) : null,
+                capsule.isObject() ? Capsule.read("run=" + index, capsule) : null,
                 full.path("worker").asInt());
     }
 
@@ -132,7 +131,7 @@ final class RunCodec {
 
     private SweepRun run(int index, JsonNode object, ObjectNode result, @Nullable Capsule capsule, int worker) {
         Cell cell = plan.cellOf(index);
-        addMissingCollections(result);
+        MissingCollections.addTo(result, RunResult.class);
         Class<?> actions = Protocols.named(cell.scenario().protocol()).actions();
         RunResult ended = LockstepMapper.json().bind(result, RunResult.class, AdministrativeAction.class, actions);
         if (ended.seed() != plan.seedOf(index) || !isSameScenario(index, ended, object)) {
@@ -141,21 +140,6 @@ final class RunCodec {
         }
         FaultPlan faults = LockstepMapper.json().bind(object.get("faults"), FaultPlan.class);
         return new SweepRun(index, cell, ended, faults, ended.held() ? null : capsule, worker);
-    }
-
-    /** Adds the lists and maps that rows from earlier releases lack. */
-    private static void addMissingCollections(ObjectNode result) {
-        for (RecordComponent component : RecordClass.of(RunResult.class).components()) {
-            String name = LockstepMapper.fieldName(component);
-            if (result.has(name) || component.getAnnotatedType().isAnnotationPresent(Nullable.class)) {
-                continue;
-            }
-            if (component.getType() == List.class) {
-                result.putArray(name);
-            } else if (Map.class.isAssignableFrom(component.getType())) {
-                result.putObject(name);
-            }
-        }
     }
 
     private static String otherRelease(JsonNode row) {

@@ -12,7 +12,7 @@ import java.util.List;
 @Internal
 public record ShardThresholds(String format, int formatVersion, List<String> thresholds) {
 
-    private static final FileFormat FORMAT = new FileFormat("lockstep-thresholds", 1);
+    private static final FileFormat FORMAT = new FileFormat("lockstep-thresholds", 1, List.of());
     private static final String FILE = "thresholds.json";
 
     /** Stores the thresholds, unless there are none or the plan is a whole sweep. */

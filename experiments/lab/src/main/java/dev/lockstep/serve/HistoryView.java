@@ -12,7 +12,6 @@ import dev.lockstep.history.SessionRow;
 import dev.lockstep.history.StoredRunResult;
 import dev.lockstep.history.report.StoredMetrics;
 import dev.lockstep.history.report.StoredRunPage;
-import dev.lockstep.node.RecordClass;
 import dev.lockstep.page.Page;
 import dev.lockstep.protocol.AdministrativeAction;
 import dev.lockstep.recording.HistoryFiles;
@@ -22,8 +21,8 @@ import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.store.migration.MissingCollections;
 import dev.lockstep.threshold.Thresholds;
-import java.lang.reflect.RecordComponent;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -121,15 +120,7 @@ final class HistoryView {
      */
     private static <R extends Record> R bind(JsonNode result, Class<R> type, Scenario scenario) {
         ObjectNode whole = result.deepCopy();
-        for (RecordComponent component : RecordClass.of(type).components()) {
-            if (whole.path(LockstepMapper.fieldName(component)).isMissingNode()) {
-                if (List.class.isAssignableFrom(component.getType())) {
-                    whole.putArray(LockstepMapper.fieldName(component));
-                } else if (Map.class.isAssignableFrom(component.getType())) {
-                    whole.putObject(LockstepMapper.fieldName(component));
-                }
-            }
-        }
+        MissingCollections.addTo(whole, type);
         Class<?> actions = Protocols.named(scenario.protocol()).actions();
         return LockstepMapper.json().bind(whole, type, AdministrativeAction.class, actions);
     }

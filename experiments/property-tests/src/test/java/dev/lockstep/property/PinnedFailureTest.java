@@ -20,6 +20,7 @@ import dev.lockstep.scenario.checks.ViolatedCheck;
 import dev.lockstep.shrink.LastingReplay;
 import dev.lockstep.shrink.LastingReplay.Outcome;
 import dev.lockstep.store.Capsule;
+import dev.lockstep.store.migration.UnrecordedCheck;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -243,9 +244,10 @@ class PinnedFailureTest {
     void aPropertyOfAnOldCapsuleHasTheVerdictOfTheCheckThatIncludesIt(String fields, String property, String problem) {
         Scenario scenario = Scenario.fromYaml("{" + fields + ", duration: 2s, workload: {openLoop: {rate: 10}}}");
         RunResult result = Runner.run(scenario, 1);
+        Violation violation = new Violation(property, "", 5, 5, 0);
 
-        Optional<String> why =
-                new ViolatedCheck(scenario, new Violation(property, "", 5, 5, 0), null, result.checks()).whyUndecided();
+        List<String> checks = UnrecordedCheck.guess(scenario, violation, result.checks());
+        Optional<String> why = new ViolatedCheck(scenario, violation, checks, result.checks()).whyUndecided();
 
         if (problem == null) {
             assertThat(why).isEmpty();

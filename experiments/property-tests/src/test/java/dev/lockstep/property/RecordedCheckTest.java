@@ -150,8 +150,7 @@ class RecordedCheckTest {
                 tree -> tree.put("formatVersion", 1).remove("check"));
         assertThat(Capsule.read(old).check()).isNull();
         // an interrupted sweep embeds its capsules in another file
-        assertThat(LockstepMapper.json()
-                        .bind(LockstepMapper.json().readTree(Files.readString(old)), Capsule.class)
+        assertThat(Capsule.read("run=0", LockstepMapper.json().readTree(Files.readString(old)))
                         .check())
                 .isNull();
 
@@ -174,7 +173,8 @@ class RecordedCheckTest {
         Path file = capsule.write(directory);
 
         assertThat(file).content().endsWith(",\"check\":\"audit\",\"rate\":{\"failed\":2,\"runs\":9}}\n");
-        assertThat(Capsule.read(file).details()).isEqualTo(capsule.details());
+        assertThat(Capsule.read(file).check()).isEqualTo("audit");
+        assertThat(Capsule.read(file).rate()).isEqualTo(new FailureRate(2, 9));
 
         edited(file, tree -> tree.putArray("check"));
         assertThatThrownBy(() -> Capsule.read(file))
@@ -204,7 +204,7 @@ class RecordedCheckTest {
         Violation violation = new Violation(property, "", 5, 5, 0);
 
         Optional<String> why =
-                new ViolatedCheck(scenario, violation, protocol + "-safety", result.checks()).whyUndecided();
+                new ViolatedCheck(scenario, violation, List.of(protocol + "-safety"), result.checks()).whyUndecided();
 
         if (problem == null) {
             assertThat(why).isEmpty();

@@ -1,19 +1,24 @@
 package dev.lockstep.store;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.syntax.FormatHeader;
+import dev.lockstep.store.migration.Migration;
 import java.nio.file.Path;
+import java.util.List;
 
 /**
- * A versioned file format. The header of a file is validated before its content is bound.
+ * A versioned file format. The header of a file is validated, and its tree is migrated, before it is bound.
  *
  * @param name the value of the file's {@code format} field
  * @param version the newest supported version
+ * @param migrations the steps from the trees of earlier releases to the current one, in order
  */
-public record FileFormat(String name, int version) {
+@Internal
+public record FileFormat(String name, int version, List<Migration> migrations) {
 
     /**
      * Reads a file of this format.
@@ -25,13 +30,11 @@ public record FileFormat(String name, int version) {
     }
 
     /** Reads a file as if it were at another location, so that shards from several checkouts name the same classes. */
-    @Internal
     public <T extends Record> T read(Path file, Path location, Class<T> type) {
         return bind("file=" + file, readTree(file, location), type);
     }
 
-    /** Like {@link #read(Path, Path, Class)}, without binding the content. */
-    @Internal
+    /** Like {@link #read(Path, Path, Class)}, without migrating and binding the content. */
     public JsonNode readTree(Path file, Path location) {
         String text = AtomicFiles.read(file);
         JsonNode tree;
@@ -48,7 +51,7 @@ public record FileFormat(String name, int version) {
     }
 
     /**
-     * Binds a JSON tree of this format to a record.
+     * Migrates a copy of a JSON tree of this format, and binds it to a record.
      *
      * @param place the source of the tree as {@code name=value}, for error messages
      * @throws InvalidInputException if the tree is in another format, corrupted, or of a newer version
@@ -56,7 +59,9 @@ public record FileFormat(String name, int version) {
     public <T extends Record> T bind(String place, JsonNode tree, Class<T> type) {
         requireKnown(place, tree);
         try {
-            return LockstepMapper.json().bind(tree, type);
+            ObjectNode current = tree.deepCopy();
+            migrations.forEach(migration -> migration.applyTo(current));
+            return LockstepMapper.json().bind(current, type);
         } catch (InvalidInputException e) {
             throw new InvalidInputException(place + " is a corrupted " + name + ": " + e.getMessage(), e);
         }

@@ -65,11 +65,6 @@ public final class FileNames {
         }
     }
 
-    /** Returns the ambiguous form that older versions wrote. Use it only to find their files. */
-    public static String legacy(String text) {
-        return text.replaceAll("[^A-Za-z0-9._-]+", "-");
-    }
-
     /** Returns a short hexadecimal hash that distinguishes strings with the same abbreviation. */
     public static String hash(String text) {
         return Hashing.sha256().hashUnencodedChars(text).toString().substring(0, HASH_DIGITS);

@@ -8,6 +8,7 @@ import dev.lockstep.scenario.CheckpointText;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.store.migration.Migrations;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -39,13 +40,8 @@ public record RunFile(
         JsonNode result)
         implements RecordedRun {
 
-    private static final FileFormat FORMAT = new FileFormat("lockstep-run", 1);
+    private static final FileFormat FORMAT = new FileFormat("lockstep-run", 1, Migrations.RUN);
     private static final String NAME = "run.json";
-
-    /** Adds the runtime revision to the scenario of a file that predates it. */
-    public RunFile {
-        scenario = StoredRevision.ofRun(scenario, lockstepVersion);
-    }
 
     /** Returns the run file for a finished run. */
     public static RunFile of(Run run, RunResult result) {
@@ -53,7 +49,7 @@ public record RunFile(
                 FORMAT.name(),
                 FORMAT.version(),
                 Jdk.lockstepVersion(run.dependsOnJdk()),
-                StoredRevision.write(run.recordedScenario(), true),
+                StoredScenario.of(run.recordedScenario()),
                 run.seed(),
                 run.resolvedFaults(),
                 LockstepMapper.json().toTree(run.administration()),
@@ -84,7 +80,7 @@ public record RunFile(
 
     @Override
     public Scenario resolvedScenario() {
-        return ResolvedScenarios.scenario(StoredRevision.asWritten(scenario, lockstepVersion), faults, administration);
+        return StoredScenario.resolve(scenario, faults, administration);
     }
 
     @Override

@@ -79,7 +79,7 @@ public record OtherSeeds(int tried, @Nullable Capsule failure, String remark) {
         if (capsule.showsAssertion() || scenario.deployment().capabilities().isExpensive()) {
             return false;
         }
-        ViolatedCheck check = new ViolatedCheck(scenario, capsule.violation(), capsule.check(), List.of());
+        ViolatedCheck check = capsule.violatedCheck(scenario, List.of());
         return check.isSafety(capsule.violation())
                 && !new FrozenClock(scenario, capsule.seed(), check.suspects(), ProgressListener.NONE).hidesViolation();
     }

@@ -4,9 +4,12 @@ import dev.lockstep.node.Internal;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -53,6 +56,15 @@ public record ClassFile(
      */
     public record Member(
             int flags, String name, String descriptor, List<Map<String, Set<String>>> parameterAnnotations) {}
+
+    /** Reads the file of a loaded class. Empty if it has none, like a generated class. */
+    public static Optional<ClassFile> of(Class<?> type) {
+        try (InputStream in = type.getResourceAsStream("/" + type.getName().replace('.', '/') + ".class")) {
+            return in == null ? Optional.empty() : Optional.of(read(in.readAllBytes()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
 
     /** Parses a class file of any version. */
     public static ClassFile read(byte[] bytes) throws IOException {

@@ -9,12 +9,8 @@ import dev.lockstep.fault.FaultEvent;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.hosting.ApplicationEvent;
 import dev.lockstep.node.ProtocolEvent;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +29,7 @@ record MentionedEvents(Set<String> types, Set<String> names) {
         Set<String> names = new HashSet<>();
         for (Class<?> type : TypeToken.of(invariant).getTypes().rawTypes()) {
             if (Invariant.class.isAssignableFrom(type) && type != Invariant.class) {
-                fileOf(type).ifPresent(file -> {
+                ClassFile.of(type).ifPresent(file -> {
                     file.mentioned().forEach(name -> types.add(name.replace('/', '.')));
                     names.addAll(file.strings());
                 });
@@ -49,14 +45,6 @@ record MentionedEvents(Set<String> types, Set<String> names) {
                     Stream.concat(Stream.of(value), JsonNodes.values(value)).forEach(item -> names.add(item.asText())));
         }
         return new MentionedEvents(types, names);
-    }
-
-    static Optional<ClassFile> fileOf(Class<?> type) {
-        try (InputStream in = type.getResourceAsStream("/" + type.getName().replace('.', '/') + ".class")) {
-            return in == null ? Optional.empty() : Optional.of(ClassFile.read(in.readAllBytes()));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     /**

@@ -8,7 +8,6 @@ import dev.lockstep.measure.Recovery;
 import dev.lockstep.measure.Watchdog;
 import dev.lockstep.measure.waits.CoreLiveness;
 import dev.lockstep.node.Internal;
-import dev.lockstep.protocol.Synchrony;
 import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.Delivery;
@@ -18,70 +17,53 @@ import dev.lockstep.scenario.MutualExclusion;
 import dev.lockstep.scenario.NotEnabled;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Violation;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The check that a stored violation belongs to, in a new run of its scenario. A capsule records it, such as
- * {@code raft-safety} for {@code log-matching}. For an older capsule, it is the check of the same name or, if the run has
- * none, each check in which {@link PropertyNames} finds that name.
+ * The check that a stored violation belongs to, such as {@code raft-safety} for {@code log-matching}, in a new run of its
+ * scenario.
  */
 @Internal
 public final class ViolatedCheck {
 
-    /** Older capsules name a check that threw an exception only in their detail. */
-    private static final Pattern THROWER = Pattern.compile("(?:^|: )the check (.+?) threw ");
-
     private final Scenario scenario;
     private final Violation violation;
     private final List<CheckResult> results;
-    private final Deployment<?> group;
     private final List<Invariant> invariants;
     private final List<String> names;
 
     /**
      * Finds the check.
      *
-     * @param recorded the check that reported the violation, or null if that was not stored
+     * @param checks the check that reported the violation, or all that may have; empty if none did
      * @param results the outcomes of the checks in the new run
      */
-    public ViolatedCheck(Scenario scenario, Violation violation, @Nullable String recorded, List<CheckResult> results) {
+    public ViolatedCheck(Scenario scenario, Violation violation, List<String> checks, List<CheckResult> results) {
         this.scenario = scenario;
         this.violation = violation;
         this.results = results;
-        this.group = Deployment.ofOneGroup(scenario);
-        this.invariants = newInvariants();
-        this.names = recorded != null
-                ? withProperty(recorded)
-                : propertyOf(violation).map(this::guessed).orElse(List.of());
+        this.invariants = newInvariants(scenario);
+        this.names = checks.stream()
+                .flatMap(check -> withProperty(check).stream())
+                .distinct()
+                .toList();
     }
 
     /** Creates the invariants of the protocol and of {@code checks.custom} for one group. */
-    private List<Invariant> newInvariants() {
+    public static List<Invariant> newInvariants(Scenario scenario) {
+        Deployment<?> group = Deployment.ofOneGroup(scenario);
         List<Invariant> all = new ArrayList<>(scenario.checks().invariants() ? group.invariants() : List.of());
         InvariantClasses classes = InvariantClasses.of(scenario);
         for (int index = 0; index < classes.types().size(); index++) {
             all.add(classes.create(index, group.cluster()));
         }
         return all;
-    }
-
-    private static Optional<String> propertyOf(Violation violation) {
-        if (violation.isOfCheck()) {
-            return Optional.of(violation.invariant());
-        }
-        Matcher thrower = THROWER.matcher(violation.detail());
-        return violation.isErrorOfCheck() && thrower.find() ? Optional.of(thrower.group(1)) : Optional.empty();
     }
 
     /** A check can pass without one of its parts. That part then has an entry of its own, or the check says so. */
@@ -91,37 +73,14 @@ public final class ViolatedCheck {
                 .anyMatch(invariant -> invariant instanceof CompositeInvariant whole
                         && whole.name().equals(check)
                         && whole.omits(property));
-        return violation.isOfCheck() && !property.equals(check) && (isEnabled(property) || isOmitted)
+        return violation.isOfCheck() && !property.equals(check) && (isEnabled(property, results) || isOmitted)
                 ? List.of(check, property)
                 : List.of(check);
     }
 
-    private boolean isEnabled(String name) {
-        return result(name).filter(own -> !NotEnabled.includes(own.reason())).isPresent();
-    }
-
-    private List<String> guessed(String name) {
-        if (isEnabled(name)) {
-            return List.of(name);
-        }
-        List<String> including = checks(names -> names.holds(name));
-        including = including.isEmpty() ? checks(names -> names.spells(name)) : including;
-        return including.isEmpty() ? List.of(name) : including;
-    }
-
-    private List<String> checks(Predicate<PropertyNames> condition) {
-        List<Invariant> all = new ArrayList<>(invariants);
-        Duration hop = scenario.checks().synchronousHop();
-        if (hop != null) {
-            Synchrony synchrony = new Synchrony(Duration.ZERO, hop);
-            all.addAll(group.convergence(synchrony));
-            all.addAll(group.accuracy(synchrony, false));
-            all.addAll(group.accuracy(synchrony, true));
-        }
-        return all.stream()
-                .filter(check -> condition.test(new PropertyNames(check)))
-                .map(Invariant::name)
-                .toList();
+    /** Returns whether a run with these outcomes has a check of this name, and has not disabled it. */
+    public static boolean isEnabled(String name, List<CheckResult> results) {
+        return results.stream().anyMatch(result -> result.name().equals(name) && !NotEnabled.includes(result.reason()));
     }
 
     private Optional<CheckResult> result(String name) {
@@ -180,7 +139,8 @@ public final class ViolatedCheck {
         return IntStream.range(0, invariants.size())
                 .filter(index -> violation.isOfCheck()
                         && names.contains(invariants.get(index).name()))
-                .<Supplier<Invariant>>mapToObj(index -> () -> newInvariants().get(index))
+                .<Supplier<Invariant>>mapToObj(
+                        index -> () -> newInvariants(scenario).get(index))
                 .toList();
     }
 }

@@ -334,7 +334,12 @@ class ParallelRunTest {
                 now.administration(),
                 now.violation(),
                 "0123456789abcdef",
-                now.checkpoints());
+                now.checkpoints(),
+                null,
+                null,
+                null,
+                null,
+                null);
 
         assertThat(old.replay(ProgressListener.NONE).differences())
                 .last()

@@ -9,6 +9,7 @@ import dev.lockstep.store.FileFormat;
 import dev.lockstep.store.LockstepVersion;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 /**
  * The coverage of an exploration, saved next to its {@link HuntFile}.
@@ -20,7 +21,7 @@ import java.nio.file.Path;
  */
 public record CoverageFile(String format, int formatVersion, String lockstepVersion, CoverageSummary coverage) {
 
-    private static final FileFormat FORMAT = new FileFormat("lockstep-coverage", 1);
+    private static final FileFormat FORMAT = new FileFormat("lockstep-coverage", 1, List.of());
 
     /** Saves coverage next to the given hunt file. */
     public static void write(CoverageSummary coverage, Path huntFile) {

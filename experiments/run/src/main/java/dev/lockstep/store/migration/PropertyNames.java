@@ -1,4 +1,4 @@
-package dev.lockstep.scenario.checks;
+package dev.lockstep.store.migration;
 
 import com.google.common.collect.Sets;
 import dev.lockstep.check.Invariant;
@@ -61,7 +61,7 @@ final class PropertyNames {
         return classes.stream()
                 .flatMap(type -> Stream.concat(Stream.of(type), helpers(type)))
                 .distinct()
-                .flatMap(type -> MentionedEvents.fileOf(type).stream())
+                .flatMap(type -> ClassFile.of(type).stream())
                 .flatMap(file -> file.strings().stream())
                 .flatMap(literal -> Stream.of(literal.split(OPERAND)))
                 .anyMatch(literal -> spells(normal(literal), normal(name)));
@@ -120,7 +120,7 @@ final class PropertyNames {
     }
 
     private static Stream<String> mentioned(Class<?> type) {
-        return MentionedEvents.fileOf(type).stream()
+        return ClassFile.of(type).stream()
                 .map(ClassFile::mentioned)
                 .flatMap(Collection::stream)
                 .map(name -> name.replace('/', '.'));

@@ -1,0 +1,51 @@
+package dev.lockstep.store.migration;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.data.UnsetFields;
+import dev.lockstep.node.Internal;
+
+/**
+ * The values that earlier releases stored for fields whose default is {@code auto}. A user may have chosen them too, so a
+ * stored scenario keeps them, and they count as {@code auto} only when the scenarios of two releases are compared.
+ */
+@Internal
+public final class FormerDefaults {
+    private static final String CHECKS = "{\"watchdog\": \"2m\", \"linearizability\": false}";
+    private static final String START = "1s";
+    private static final int LANES = 1_000;
+    private static final long EVENT_LIMIT = 1_000_000_000;
+
+    private FormerDefaults() {}
+
+    /** Replaces {@code auto} in a resolved scenario with the former value. */
+    public static void replaceAuto(ObjectNode scenario) {
+        // the number is replaced too, because nodes of different integer types are not equal
+        if (isAuto(scenario, "eventLimit") || scenario.path("eventLimit").asLong() == EVENT_LIMIT) {
+            scenario.put("eventLimit", EVENT_LIMIT);
+        }
+        if (scenario.path("checks") instanceof ObjectNode checks) {
+            LockstepMapper.json().readTree(CHECKS).properties().stream()
+                    .filter(former -> isAuto(checks, former.getKey()))
+                    .forEach(former -> checks.set(former.getKey(), former.getValue()));
+        }
+        if (scenario.path("protocol").asText().equals("pbft")
+                && scenario.at("/options/clients") instanceof ObjectNode clients
+                && clients.path("lanes").asInt() == 0) {
+            clients.put("lanes", LANES);
+        }
+        replaceStarts(scenario.path("workload"));
+    }
+
+    private static void replaceStarts(JsonNode workload) {
+        if (workload instanceof ObjectNode part && isAuto(part, "start")) {
+            part.put("start", START);
+        }
+        workload.forEach(FormerDefaults::replaceStarts);
+    }
+
+    private static boolean isAuto(JsonNode parent, String field) {
+        return parent.path(field).asText().equals(UnsetFields.AUTO);
+    }
+}
