@@ -3,7 +3,6 @@ package dev.lockstep.catalog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.lockstep.pbft.ClientOptions;
 import dev.lockstep.pbft.PbftOptions;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
@@ -63,11 +62,10 @@ class PbftLimitsTest {
     }
 
     @Test
-    void aProgramStillComputesWithTheReleasedNumberOfLanes() {
+    void automaticLanesAreWrittenAsZeroAndReadBack() {
         Scenario automatic =
                 Scenario.builder("pbft").options(PbftOptions.DEFAULTS).build();
 
-        assertThat(ClientOptions.DEFAULTS.lanes()).isEqualTo(1000);
         assertThat(automatic.toYaml()).contains("lanes: 0");
         assertThat(Scenario.fromYaml(automatic.toYaml()).options()).isEqualTo(PbftOptions.DEFAULTS);
     }

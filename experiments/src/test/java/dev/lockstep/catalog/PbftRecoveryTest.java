@@ -45,13 +45,6 @@ class PbftRecoveryTest {
         }
     }
 
-    @Test
-    void aReplicaMayBeTheFirstToCommitABatchJustBeforeItsRecoveryCompletes() {
-        List<String> changes = List.of("options.optimizations.tentative=true");
-
-        assertPassed(Runner.run(ScenarioTree.of(ATTACKED).with(changes).bind(), 26));
-    }
-
     /** Replica 3 reports checkpoint 1 to replica 0, which recovers. Once 3 is silent, every quorum needs 0. */
     @Test
     void aFalseCheckpointInAnEstimationDoesNotStopService() {

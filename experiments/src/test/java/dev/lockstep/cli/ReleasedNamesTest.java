@@ -7,11 +7,14 @@ import dev.lockstep.pbft.PbftProtocol;
 import dev.lockstep.raft.RaftProtocol;
 import dev.lockstep.released.ReleasedList;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ReleasedNamesTest {
@@ -51,22 +54,18 @@ class ReleasedNamesTest {
                 .containsExactly(0, 1, 2, 3, 130);
     }
 
-    /** A crash and a partition have figures of their own, and so has a check that fails. */
+    /** A crash and a partition have fields of their own. So have a fault without effect, and a check that is undecided. */
     static SortedSet<String> resultFields() {
         SortedSet<String> fields = new TreeSet<>();
         for (String scenario : List.of("raft-quorums", "pbft-quorums")) {
-            fields.addAll(UserNames.printed(
-                    "run " + scenario,
-                    "run",
+            fields.addAll(fieldsOfRun(
                     scenario,
-                    "--json",
-                    "--set",
-                    "duration=4s",
-                    "--history",
-                    "none",
-                    "--set",
                     "faults=[{crash: {node: 0, at: 1500ms, restartAfter: 500ms}},"
                             + " {partition: {at: 2500ms, lasts: 300ms, groups: [[0], [1, 2, 3]]}}]"));
+            fields.addAll(fieldsOfRun(
+                    scenario,
+                    "faults=[{crash: {node: 0, at: 1500ms}}, {crash: {node: 0, at: 1600ms}}]",
+                    "checks.recovery=10s"));
         }
         fields.addAll(UserNames.printed(
                 "sweep",
@@ -82,5 +81,12 @@ class ReleasedNamesTest {
                 "--history",
                 "none"));
         return fields;
+    }
+
+    private static Set<String> fieldsOfRun(String scenario, String... assignments) {
+        List<String> arguments =
+                new ArrayList<>(List.of("run", scenario, "--json", "--history", "none", "--set", "duration=4s"));
+        Stream.of(assignments).forEach(assignment -> arguments.addAll(List.of("--set", assignment)));
+        return UserNames.printed("run " + scenario, arguments.toArray(String[]::new));
     }
 }

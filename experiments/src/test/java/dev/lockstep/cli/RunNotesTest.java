@@ -105,7 +105,7 @@ class RunNotesTest {
         assertThat(output.replaceAll("\\s+", " "))
                 .containsOnlyOnce("clients with options.retryTimeout=1s waited ")
                 .containsOnlyOnce("assumed a version")
-                .containsPattern("the latest is \\d+ \\(in \\d+ runs\\)");
+                .containsPattern("assumed a version \\(in \\d+ runs\\)");
     }
 
     private String output(String command) {

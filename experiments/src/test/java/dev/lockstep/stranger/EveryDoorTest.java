@@ -203,7 +203,7 @@ class EveryDoorTest {
     @Domain(LockstepDomain.class)
     static final class CrashesAndPartitions {
 
-        @Property(tries = 20, seed = "1", shrinking = ShrinkingMode.FULL)
+        @Property(tries = 20, seed = "2", shrinking = ShrinkingMode.FULL)
         void clientsSeeOneCopy(
                 @ForAll
                         @Simulated(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.cli.CapturedOutput;
 import dev.lockstep.cli.Lockstep;
+import dev.lockstep.experiment.Experiment;
 import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.scenario.ProgressListener;
@@ -104,9 +105,12 @@ class RuntimeRevisionTest {
     }
 
     @Test
-    void aFileThatVariesTheRevisionIsRejected() throws IOException {
-        assertThat(execute(2, "sweep", file("{" + FIELDS + ", vary: {runtimeRevision: [7, 8]}}")))
-                .contains("runtimeRevision=7", COMMIT);
+    void anExperimentThatVariesTheRevisionIsRejected() {
+        Scenario scenario = Scenario.fromYaml("{" + FIELDS + "}");
+
+        assertThatThrownBy(() ->
+                        Experiment.of(scenario).vary("runtimeRevision", 7, 8).run())
+                .hasMessageContainingAll("runtimeRevision=7", COMMIT);
     }
 
     @Test
@@ -130,7 +134,7 @@ class RuntimeRevisionTest {
     @Tag("ci")
     @Test
     void aThreadedCapsuleOfTheFirstRevisionFailsAgain() {
-        assertThat(execute(1, "replay", released.toString())).contains("last boot", "revision 1", COMMIT);
+        assertThat(execute(1, "replay", released.toString())).contains("still violate the check", "revision 1", COMMIT);
     }
 
     @Tag("ci")

@@ -56,6 +56,16 @@ class ByzantineInvariantsTest {
     }
 
     @Test
+    void aReplicaMayBeTheFirstToCommitABatchJustBeforeItsRecoveryCompletes() {
+        compromise(0);
+        observe(0, new NodeLifecycle.Rebooted());
+        commit(0, 0, Batch.NULL);
+        observe(0, recovered());
+
+        assertThatNoException().isThrownBy(() -> observe(0, new PbftEvent.Executed(1, Batch.NULL, new long[0])));
+    }
+
+    @Test
     void onlyAReplicaThatWasFaultyMayDiscardItsState() {
         compromise(0);
         observe(0, new PbftEvent.MemoryRefuted());

@@ -15,7 +15,7 @@ class PresetPinsTest {
         List<String> assignments = List.of("preset=etcd", "rtt=10ms");
         ScenarioTree file = ScenarioTree.parse("{preset: etcd, rtt: 10ms}");
 
-        Pins pins = Pins.of(raft, raft.with(assignments).bind(), assignments);
+        Pins pins = Pins.of(raft.with(assignments).bind(), assignments);
 
         assertThat(pins).isEqualTo(Pins.ofFile(file, file.bind(), List.of()));
         assertThat(pins.has("options.persistence")).isTrue();

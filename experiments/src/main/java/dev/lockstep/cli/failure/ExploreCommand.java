@@ -261,7 +261,7 @@ public final class ExploreCommand extends Subcommand {
                 Scenario usual = isExhaustive ? StartingPoint.small(known) : StartingPoint.of(known);
                 ScenarioTree tree = HuntFile.resumedTree(out, ScenarioTree.of(usual), assignments);
                 Scenario assigned = tree.with(assignments).bind();
-                return new Source(assigned, Pins.of(tree, assigned, assignments));
+                return new Source(assigned, Pins.of(assigned, assignments));
             }
             if (Catalog.named(name).isEmpty() && !name.contains(".") && !Files.exists(Path.of(name))) {
                 throw ScenarioSource.notFound(
@@ -273,7 +273,7 @@ public final class ExploreCommand extends Subcommand {
 
             boolean isFile = Catalog.named(name).isEmpty();
             return new Source(
-                    changed, isFile ? Pins.ofFile(tree, changed, assignments) : Pins.of(tree, changed, assignments));
+                    changed, isFile ? Pins.ofFile(tree, changed, assignments) : Pins.of(changed, assignments));
         }
     }
 }

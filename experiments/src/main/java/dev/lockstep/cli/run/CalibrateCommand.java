@@ -198,7 +198,7 @@ public final class CalibrateCommand extends Subcommand {
         String model = name == null ? CostFitter.systemOf(base) : name;
         Path file = writableFile(model);
         Measurements measured = Measurements.read(measurements, members);
-        session.runs(base);
+        session.declareRuns();
         base.presetWarnings().forEach(session::warn);
         FitResult result = session.watchingInterrupt(
                 () -> CostFitter.fit(base, measured, this::printStep, session::isInterrupted));

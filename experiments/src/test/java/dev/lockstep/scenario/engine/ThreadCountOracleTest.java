@@ -10,7 +10,6 @@ import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.explore.Pins;
 import dev.lockstep.explore.generate.ClusterGenerator;
 import dev.lockstep.explore.generate.SwarmStrategy;
-import dev.lockstep.released.SparseScenarios;
 import dev.lockstep.sampling.SampleSize;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;

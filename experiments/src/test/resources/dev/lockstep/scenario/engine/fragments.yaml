@@ -1,6 +1,6 @@
 # The parts from which SparseScenarios assembles scenario files. Each sets few fields, so that defaults decide the rest.
 # A scenario is one entry of `systems`, merged with at most one entry of each list in `parts`, and some `faults`.
-# `oneOf` holds parts that fit only that system. A release rejects what it does not know, so new fields belong here too.
+# `oneOf` holds parts that fit only that system. New fields and presets belong here too.
 systems:
   - protocol: raft
     oneOf: &raft

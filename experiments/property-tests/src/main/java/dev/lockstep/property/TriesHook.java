@@ -12,10 +12,10 @@ import net.jqwik.api.lifecycle.PropertyLifecycleContext;
  * jqwik finds the hook by {@link java.util.ServiceLoader}.
  */
 @Internal
-public final class StoredSampleHook implements AroundPropertyHook {
+public final class TriesHook implements AroundPropertyHook {
 
     /** For {@link java.util.ServiceLoader}. */
-    public StoredSampleHook() {}
+    public TriesHook() {}
 
     @Override
     public PropagationMode propagateTo() {

@@ -1,4 +1,4 @@
-package dev.lockstep.released;
+package dev.lockstep.scenario.engine;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -9,13 +9,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.SplittableRandom;
 
-/**
- * Generates scenario files as users write them, with most fields omitted. It does not use the code under test to validate them,
- * because that would hide a file that a release accepted and this code rejects.
- */
-public final class SparseScenarios {
-    private static final JsonNode FRAGMENTS =
-            LockstepMapper.yaml().readTree(TextFiles.read("fragments", "src/test/resources/released/fragments.yaml"));
+/** Generates scenario files as users write them, with most fields omitted. Some are invalid. */
+final class SparseScenarios {
+    private static final JsonNode FRAGMENTS = LockstepMapper.yaml()
+            .readTree(TextFiles.read("fragments", "src/test/resources/dev/lockstep/scenario/engine/fragments.yaml"));
     private static final String VARIANTS = "oneOf";
     private static final double PART_PROBABILITY = 0.6;
     private static final int MAX_FAULTS = 3;
@@ -23,12 +20,12 @@ public final class SparseScenarios {
     private SparseScenarios() {}
 
     /** Compiles the server that some scenarios run into the subdirectory {@code classes}. */
-    public static void compileServer(Path directory) throws IOException {
+    static void compileServer(Path directory) throws IOException {
         // the values of lease renewals contain a space
         Project.compileServer(directory, source -> source.replace("split(\" \", -1)", "split(\" \", 3)"));
     }
 
-    public static ObjectNode generate(long seed) {
+    static ObjectNode generate(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         ObjectNode system = pick(FRAGMENTS.path("systems"), random);
         JsonNode variants = system.remove(VARIANTS);
