@@ -31,7 +31,6 @@ class SettlingTimesTest {
     void episodesGiveTheSameTimesAsTheWholePlan() {
         Scenario scenario = Scenario.fromYaml("{protocol: raft, duration: 1h, faults: [" + faults() + "]}");
         Slowdowns slowdowns = new Slowdowns(scenario);
-        SettlingTimes times = new SettlingTimes(scenario.faults(), SETTLING, slowdowns);
         FaultEnds ends = new FaultEnds(scenario.faults());
 
         for (int second = SECONDS; second >= 0; second--) {
@@ -40,7 +39,7 @@ class SettlingTimesTest {
             Duration ofLinks = FaultTimes.settled(ended, new FaultEnds(new FaultPlan(ended)), SETTLING);
 
             assertThat(times.after(time))
-                    .isEqualTo(Collections.max(List.of(time, ofLinks, slowdowns.completedAt(ended, ends))));
+                    .isEqualTo(Collections.max(List.of(time, ofLinks)));
         }
     }
 
