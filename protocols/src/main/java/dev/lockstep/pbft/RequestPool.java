@@ -153,12 +153,10 @@ final class RequestPool {
     }
 
     /**
-     * Removes and returns the entries of the next batch, which is non-empty if {@link #hasNext} is true.
-     *
-     * @param lookahead the number of requests with the other kind of authenticator that the batch may skip. Otherwise
-     *     each signed retransmission would end a batch
+     * Removes and returns the entries of the next batch, which is non-empty if {@link #hasNext} is true. It may skip as many
+     * requests with the other kind of authenticator as it can hold. Otherwise each signed retransmission would end a batch.
      */
-    List<Batch.Entry> next(BatchingOptions limits, int lookahead) {
+    List<Batch.Entry> next(BatchingOptions limits) {
         List<Batch.Entry> taken = new ArrayList<>();
         List<Request> skipped = new ArrayList<>();
         long bytes = 0;
@@ -172,7 +170,7 @@ final class RequestPool {
                 }
                 assigned(lanes.index(request.client(), request.lane()), request.timestamp());
                 taken.add(new Batch.Inline(request));
-            } else if (skipped.size() < lookahead) {
+            } else if (skipped.size() < limits.maxRequests()) {
                 skipped.add(request);
             } else {
                 break;

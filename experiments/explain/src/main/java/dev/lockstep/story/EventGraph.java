@@ -135,7 +135,7 @@ final class EventGraph {
         return event.kind() == Dispatch.Kind.MESSAGE && event.from() >= 0 && event.from() != event.node();
     }
 
-    /** Returns whether an event handles the message with which storage reports a sync.  */
+    /** Returns whether an event handles the message with which storage reports a sync. */
     boolean isSyncCompletion(Dispatch event) {
         return event.kind() == Dispatch.Kind.MESSAGE
                 && event.from() == event.node()

@@ -23,7 +23,6 @@ import java.util.OptionalInt;
  * @param readsFromOneServer whether a client can be told which server to read from
  * @param reliesOnWriteback whether files that are written at the first start may become durable only by background writeback
  * @param releasesStoredValues whether values that only a replica's storage has take no heap on real threads
- * @param stopsThroughHooks whether a graceful stop consists of running shutdown hooks
  * @param hasProcesses whether the nodes can run as real processes
  * @param mayEndEarly whether a run that has settled can be cut short, because no check is triggered only by its end
  * @param isExpensive whether simulation is so slow that generated runs must avoid idle time and heavy load
@@ -40,7 +39,6 @@ public record Capabilities(
         boolean readsFromOneServer,
         boolean reliesOnWriteback,
         boolean releasesStoredValues,
-        boolean stopsThroughHooks,
         boolean hasProcesses,
         boolean mayEndEarly,
         boolean isExpensive,
@@ -60,7 +58,6 @@ public record Capabilities(
                     /* readsFromOneServer= */ isServer,
                     /* reliesOnWriteback= */ isServer,
                     /* releasesStoredValues= */ ReleasesStoredValues.class.isAssignableFrom(protocol),
-                    /* stopsThroughHooks= */ isServer,
                     /* hasProcesses= */ ProcessCluster.Source.class.isAssignableFrom(protocol),
                     /* mayEndEarly= */ !isServer,
                     /* isExpensive= */ isServer,

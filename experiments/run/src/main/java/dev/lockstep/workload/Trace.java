@@ -135,10 +135,6 @@ public record Trace(
     @Override
     public void requireClients(int clients) {
         TraceLines lines = lines();
-        TraceRepeats repeats = lines.repeats();
-        if (repeats != null) {
-            repeats.requireValid();
-        }
         if (lines.highestClient() >= clients && clients > 0) {
             throw new IllegalArgumentException("trace.csv, line " + lines.highestClientLine() + ": client="
                     + lines.highestClient() + " must be below clients=" + clients + ": the first client is 0");

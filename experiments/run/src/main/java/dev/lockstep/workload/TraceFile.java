@@ -124,8 +124,7 @@ final class TraceFile {
             // The sort is stable, so rows with equal times keep their order.
             rows.sort(Comparator.comparingLong(TraceRow::atNanos));
         }
-        return new TraceLines(
-                List.copyOf(rows), hasCompareAndSet, highest, highestLine, notes(times, isSorted), repeats);
+        return new TraceLines(List.copyOf(rows), hasCompareAndSet, highest, highestLine, notes(times, isSorted));
     }
 
     private List<String> notes(TraceTimes times, boolean isSorted) {

@@ -3,7 +3,6 @@ package dev.lockstep.workload;
 import com.google.common.math.LongMath;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A parsed trace.
@@ -13,15 +12,9 @@ import org.jspecify.annotations.Nullable;
  * @param highestClient the highest client index, or {@link TraceRow#NEXT} if no row specifies one
  * @param highestClientLine the line on which that index occurs
  * @param notes warnings about input that was ignored or reinterpreted
- * @param repeats the column of repeat counts, which the rows already reflect, or null
  */
 record TraceLines(
-        List<TraceRow> rows,
-        boolean hasCompareAndSet,
-        int highestClient,
-        int highestClientLine,
-        List<String> notes,
-        @Nullable TraceRepeats repeats) {
+        List<TraceRow> rows, boolean hasCompareAndSet, int highestClient, int highestClientLine, List<String> notes) {
 
     /** Later than the end of any run, and early enough that sums of times do not overflow. */
     private static final long NEVER_NANOS = Long.MAX_VALUE / 4;
@@ -36,7 +29,7 @@ record TraceLines(
         List<TraceRow> scaled = rows.stream()
                 .map(row -> row.at(scaled((double) row.atNanos(), speed)))
                 .toList();
-        return new TraceLines(scaled, hasCompareAndSet, highestClient, highestClientLine, notes, repeats);
+        return new TraceLines(scaled, hasCompareAndSet, highestClient, highestClientLine, notes);
     }
 
     /**
@@ -57,7 +50,7 @@ record TraceLines(
             }
             from = to;
         }
-        return new TraceLines(spread, hasCompareAndSet, highestClient, highestClientLine, notes, repeats);
+        return new TraceLines(spread, hasCompareAndSet, highestClient, highestClientLine, notes);
     }
 
     /** Returns the number of operations with the same timestamp as their predecessor. */

@@ -38,8 +38,11 @@ class ForgottenItemsTest {
         String yaml = "{protocol: rumor, nodes: 50, clients: 1, duration: 40m, options: {period: 1m, k: 3},"
                 + " workload: {openLoop: {rate: 0.05, stop: 15m, operations: {readShare: 0}}}}";
 
-        assertThat(Runner.run(Scenario.fromYaml(yaml), 1).measures().get("residue"))
-                .isEqualTo(-1);
+        assertThat(Runner.run(Scenario.fromYaml(yaml), 1)
+                        .measures()
+                        .get("residue")
+                        .doubleValue())
+                .isLessThan(0.02);
     }
 
     /** The restarted node has forgotten nothing, so it would accept an item that its neighbours ignore. */

@@ -1,10 +1,12 @@
 package dev.lockstep.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import dev.lockstep.metric.MetricValues;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** On a WAN, a client that looks for the leader and opens a session misses the deadline, although the cluster is healthy. */
@@ -41,16 +43,15 @@ class ClientStartupTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "options={electionTimeoutMin: 60s, electionTimeoutMax: 70s}",
-                "faults=[crash: {node: [0, 1, 2], at: 0s}]",
-                "faults=[pause: {node: [0, 1, 2], at: 1100ms, lasts: 3s}]",
-                "faults=[isolate: {node: 5, at: 0s}]",
-                "faults=[isolate: {node: 5, at: 0s, lasts: 4s}]",
-                "clients=100;faults=[isolate: {node: 5, at: 0s, lasts: 6s}]"
-            })
-    void aStartUpThatFailsOrHasAFaultIsNotExcused(String changes) {
-        assertThat(metric(run(changes), "availability")).isEqualTo(-1);
+    @CsvSource(delimiter = '|', textBlock = """
+            options={electionTimeoutMin: 60s, electionTimeoutMax: 70s} | 0
+            faults=[crash: {node: [0, 1, 2], at: 0s}]                  | 0
+            faults=[pause: {node: [0, 1, 2], at: 1100ms, lasts: 3s}]   | 0.76
+            faults=[isolate: {node: 5, at: 0s}]                        | 0.80
+            faults=[isolate: {node: 5, at: 0s, lasts: 4s}]             | 0.95
+            clients=100;faults=[isolate: {node: 5, at: 0s, lasts: 6s}] | 0.98
+            """)
+    void aStartUpThatFailsOrHasAFaultIsNotExcused(String changes, double availability) {
+        assertThat(metric(run(changes), "availability")).isCloseTo(availability, within(0.01));
     }
 }

@@ -31,7 +31,7 @@ class DefaultRateTest {
     @Test
     void theNoteNamesGroups() {
         assertThat(Scenario.fromYaml("{protocol: pbft, nodes: 1000, groups: 5}").notes())
-                .anyMatch(note -> note.contains("nodes=1000 and groups=5 is 5 operations/s in total"));
+                .anyMatch(note -> note.contains("nodes=1000 and groups=5 is 1.2 operations/s in total"));
     }
 
     @Test

@@ -37,7 +37,7 @@ final class PushPull {
             if (peer != context.id() && member.view().status(peer) == Status.ALIVE) {
                 long deadlineNanos =
                         context.monotonicNanos() + options.pushPullTimeout().toNanos();
-                exchange.open(context, peer, member.sync(context, true), deadlineNanos);
+                exchange.open(context, peer, member.sync(true), deadlineNanos);
                 break;
             }
         }

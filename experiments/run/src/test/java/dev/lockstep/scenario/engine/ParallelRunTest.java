@@ -321,7 +321,7 @@ class ParallelRunTest {
     }
 
     @Test
-    void aCapsuleOfAGroupedRunFromAnotherReleaseSaysWhyItsFingerprintDiffers() {
+    void aCapsuleWithAnotherFingerprintNamesItsRelease() {
         Run run = Runner.prepare(faulty(Bug.REPLICA, "groups: 3"), 1);
         Capsule now = Capsule.of(run, run.execute(ProgressListener.NONE));
         Capsule old = new Capsule(
@@ -344,7 +344,7 @@ class ParallelRunTest {
         assertThat(old.replay(ProgressListener.NONE).differences())
                 .last()
                 .asString()
-                .startsWith("the run has groups");
+                .startsWith("the capsule was written by lockstep 0.0.1");
     }
 
     @Test

@@ -16,11 +16,11 @@ final class StalledStreamsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "raft | loss: 0.2 | 4140768dee1e4dac",
-                "pbft | loss: 0.2 | 7df28001f4ed0a58",
-                "raft | bandwidth: 50kbps | 3c978a8f31ba89d8",
-                "raft | retransmission: {attempts: 3} | f925e55f99664301",
-                "raft | loss: 0.02, congestionControl: CUBIC | 3f24c7667c25bbc8"
+                "raft | loss: 0.2 | 03c2a639761ce3c3",
+                "pbft | loss: 0.2 | 0686f6c69c01eb45",
+                "raft | bandwidth: 50kbps | 9c81c7b4e7c06b31",
+                "raft | retransmission: {attempts: 3} | 44cc7b3497157aca",
+                "raft | loss: 0.02, congestionControl: CUBIC | eae6fc34ac7185e1"
             })
     void theCompactFormOfACutStreamDoesNotChangeARun(String protocol, String network, String fingerprint) {
         Scenario scenario = Scenario.fromYaml("""

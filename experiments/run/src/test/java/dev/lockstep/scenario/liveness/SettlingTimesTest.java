@@ -30,7 +30,7 @@ class SettlingTimesTest {
     @Test
     void episodesGiveTheSameTimesAsTheWholePlan() {
         Scenario scenario = Scenario.fromYaml("{protocol: raft, duration: 1h, faults: [" + faults() + "]}");
-        Slowdowns slowdowns = new Slowdowns(scenario);
+        SettlingTimes times = new SettlingTimes(scenario.faults(), SETTLING);
         FaultEnds ends = new FaultEnds(scenario.faults());
 
         for (int second = SECONDS; second >= 0; second--) {
@@ -38,8 +38,7 @@ class SettlingTimesTest {
             List<Fault> ended = ends.endingBy(time, scenario.faults().faults());
             Duration ofLinks = FaultTimes.settled(ended, new FaultEnds(new FaultPlan(ended)), SETTLING);
 
-            assertThat(times.after(time))
-                    .isEqualTo(Collections.max(List.of(time, ofLinks)));
+            assertThat(times.after(time)).isEqualTo(Collections.max(List.of(time, ofLinks)));
         }
     }
 

@@ -36,8 +36,7 @@ public final class ClassPathFiles {
 
     /** A loader of guest classes. */
     public interface Owner {
-        /** Returns the class path, or null in a revision that does not put it on the disk. */
-        @Nullable
+        /** Returns the class path. */
         ClassPathFiles classPathFiles();
     }
 
@@ -84,7 +83,7 @@ public final class ClassPathFiles {
         this.shared = Suppliers.memoize(() -> sharedEntries(shared.get()));
     }
 
-    /** Returns the class path of the calling guest thread, or null if its revision does not put it on the disk. */
+    /** Returns the class path of the calling guest thread, or null if its loader is no {@link Owner}. */
     public static @Nullable ClassPathFiles current() {
         return of(Incarnation.current().loader());
     }

@@ -34,7 +34,7 @@ public interface FileHost {
     /** Returns the node's time of day, in milliseconds since the epoch. */
     long currentTimeMillis();
 
-    /** Returns the class path, or null in a revision whose nodes have no {@link SystemFiles}. */
+    /** Returns the class path, or null if the node has no {@link SystemFiles}. */
     default @Nullable ClassPathFiles classPath() {
         return null;
     }
