@@ -3,7 +3,6 @@ package dev.lockstep.catalog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.lockstep.pbft.ClientOptions;
 import dev.lockstep.pbft.PbftOptions;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
@@ -44,18 +43,11 @@ class PbftLimitsTest {
     }
 
     @Test
-    void revisionNineAndAUsersOwnLanesGiveTheReleasedRun() {
-        assertThat(run(ONE_CLIENT, "runtimeRevision=9").fingerprint()).isEqualTo("bc1d98640934ae17");
-        assertThat(run(ONE_CLIENT, "options.clients.lanes=1000").fingerprint()).isEqualTo("bc1d98640934ae17");
-    }
+    void aUsersOwnLanesDoNotGrow() {
+        RunResult result = run(ONE_CLIENT, "options.clients.lanes=1000");
 
-    @Test
-    void aScenarioOfRevisionNineHasItsFormerDefault() {
-        Scenario released = Scenario.builder("pbft").runtimeRevision(9).build();
-        assertThat(released.toYaml()).contains("lanes: 1000");
-        assertThat(released.hasDefaultOptions()).isTrue();
-        assertThat(released.toBuilder().set("protocol", "raft").build().notes())
-                .noneMatch(note -> note.contains("lanes"));
+        // at five hops of 100 ms, they allow 2,000 of the 3,000 operations per second
+        assertThat(result.succeededPerSecond().get(8)).isBetween(1_800L, 2_200L);
     }
 
     @Test
@@ -70,31 +62,10 @@ class PbftLimitsTest {
     }
 
     @Test
-    void aLaterRevisionReplacesTheFormerDefaultButNotAUsersValue() {
-        Record automatic = Scenario.builder("pbft").build().options();
-        Scenario released = Scenario.fromYaml("{protocol: pbft, runtimeRevision: 9}");
-        Scenario own = released.toBuilder().set("options.clients.lanes", 1000).build();
-
-        assertThat(inRevisionTen(released)).containsOnly(automatic);
-        assertThat(inRevisionTen(own)).containsOnly(own.options()).doesNotContain(automatic);
-    }
-
-    private static List<Record> inRevisionTen(Scenario scenario) {
-        return List.of(
-                scenario.toBuilder().runtimeRevision(10).build().options(),
-                scenario.toBuilder().set("runtimeRevision", 10).build().options(),
-                ScenarioTree.asWritten(scenario)
-                        .with(List.of("runtimeRevision=10"))
-                        .bind()
-                        .options());
-    }
-
-    @Test
-    void aProgramStillComputesWithTheReleasedNumberOfLanes() {
+    void automaticLanesAreWrittenAsZeroAndReadBack() {
         Scenario automatic =
                 Scenario.builder("pbft").options(PbftOptions.DEFAULTS).build();
 
-        assertThat(ClientOptions.DEFAULTS.lanes()).isEqualTo(1000);
         assertThat(automatic.toYaml()).contains("lanes: 0");
         assertThat(Scenario.fromYaml(automatic.toYaml()).options()).isEqualTo(PbftOptions.DEFAULTS);
     }
