@@ -33,8 +33,7 @@ final class Archives {
     /** Returns the real file behind a regular file of the class path, or null for any other. It does not use the node's disk. */
     static @Nullable Path onClassPath(File file) {
         String path = FileNames.of(file);
-        ClassPathFiles files = ClassPathFiles.contains(path) ? ClassPathFiles.current() : null;
-        Path real = files == null ? null : files.hostFile(path);
+        Path real = ClassPathFiles.contains(path) ? ClassPathFiles.current().hostFile(path) : null;
         return real != null && !path.contains("/..") && Files.isRegularFile(real) ? real : null;
     }
 

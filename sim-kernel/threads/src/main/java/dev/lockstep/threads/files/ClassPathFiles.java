@@ -83,9 +83,13 @@ public final class ClassPathFiles {
         this.shared = Suppliers.memoize(() -> sharedEntries(shared.get()));
     }
 
-    /** Returns the class path of the calling guest thread, or null if its loader is no {@link Owner}. */
-    public static @Nullable ClassPathFiles current() {
-        return of(Incarnation.current().loader());
+    /** Returns the class path of the calling guest thread. */
+    public static ClassPathFiles current() {
+        return of(Incarnation.current());
+    }
+
+    private static ClassPathFiles of(Incarnation incarnation) {
+        return ((Owner) incarnation.loader()).classPathFiles();
     }
 
     static @Nullable ClassPathFiles of(@Nullable ClassLoader loader) {
@@ -97,10 +101,7 @@ public final class ClassPathFiles {
      * others depend on how Lockstep was started.
      */
     public static Map<String, String> addProperty(Incarnation incarnation, Map<String, String> properties) {
-        ClassPathFiles files = of(incarnation.loader());
-        if (files == null) {
-            return properties;
-        }
+        ClassPathFiles files = of(incarnation);
         List<Entry> entries = files.own.isEmpty() ? files.shared.get() : files.own;
         Map<String, String> all = new LinkedHashMap<>(properties);
         all.putIfAbsent("java.class.path", entries.stream().map(Entry::path).collect(Collectors.joining(":")));

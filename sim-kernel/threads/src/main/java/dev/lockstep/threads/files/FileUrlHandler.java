@@ -89,7 +89,7 @@ final class FileUrlHandler extends URLStreamHandler {
         if (!isShared) {
             return NodeUrls.connectionTo(url);
         }
-        if (GuestRuntime.isGuestThread() && ClassPathFiles.current() != null && isCalledByXml()) {
+        if (GuestRuntime.isGuestThread() && isCalledByXml()) {
             return NodeUrls.connectionTo(withoutWorkingDirectory(url));
         }
         try {

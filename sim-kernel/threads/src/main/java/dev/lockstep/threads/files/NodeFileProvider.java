@@ -69,8 +69,6 @@ final class NodeFileProvider extends FileSystemProvider {
     @Override
     public Path getPath(URI uri) {
         if (uri.isAbsolute() && !getScheme().equalsIgnoreCase(uri.getScheme())) {
-            NodeFiles.requireCompleteJdk(
-                    "it opens another file system (a path with the URI scheme " + uri.getScheme() + ")");
             return ZipFileSystems.pathOf(uri);
         }
         return fileSystem.getPath(FileNames.of(new File(uri)));
@@ -128,7 +126,6 @@ final class NodeFileProvider extends FileSystemProvider {
 
     @Override
     public void createSymbolicLink(Path link, Path target, FileAttribute<?>... attributes) throws IOException {
-        NodeFiles.requireCompleteJdk("it creates a symbolic link (Files.createSymbolicLink)");
         if (attributes.length > 0) {
             throw new UnsupportedOperationException("a symbolic link has no initial attributes");
         }

@@ -96,7 +96,6 @@ final class NodeFileSystem extends FileSystem {
 
     @Override
     public WatchService newWatchService() {
-        NodeFiles.requireCompleteJdk("it watches a directory (FileSystem.newWatchService)");
         return new NodeWatchService(volume.watches());
     }
 }

@@ -25,14 +25,14 @@ public final class NodeUrls {
 
     /** Gives a {@code file:} or {@code jar:} URL that a guest has created the node's handler, unless it has one of the guest's. */
     public static void bind(URL url) {
-        if (isOfFile(url) && ClassPathFiles.current() != null && !hasGuestHandler(url)) {
+        if (isOfFile(url) && !hasGuestHandler(url)) {
             FileUrlHandler.bind(url);
         }
     }
 
     /** Returns whether {@link #open} is responsible for a URL. */
     public static boolean opens(URL url) {
-        return ClassPathFiles.current() != null && (isOfFile(url) || hasGuestHandler(url));
+        return isOfFile(url) || hasGuestHandler(url);
     }
 
     /** Implements {@link URL#openConnection}. */
