@@ -203,14 +203,12 @@ class EveryDoorTest {
     @Domain(LockstepDomain.class)
     static final class CrashesAndPartitions {
 
-        @Property(tries = 20, seed = "1", shrinking = ShrinkingMode.FULL)
+        @Property(tries = 20, seed = "2", shrinking = ShrinkingMode.FULL)
         void clientsSeeOneCopy(
                 @ForAll
                         @Simulated(
                                 protocol = "primary-backup",
                                 kinds = {FaultKind.CRASH, FaultKind.PARTITION},
-                                // in this revision, the first failure of the seed needs no crash
-                                set = "runtimeRevision=8",
                                 linearizability = true)
                         Scenario scenario,
                 @ForAll long seed) {

@@ -23,6 +23,7 @@ import dev.lockstep.library.Libraries;
 import dev.lockstep.node.Internal;
 import java.io.IOException;
 import java.io.Writer;
+import java.lang.reflect.RecordComponent;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +46,12 @@ public final class LockstepMapper {
         this.factory = factory;
         this.mapper = factory.get();
         this.isYaml = mapper instanceof YAMLMapper;
+    }
+
+    /** Returns the name that a record component has in a document. */
+    public static String fieldName(RecordComponent component) {
+        FieldName name = component.getAnnotation(FieldName.class);
+        return name == null ? component.getName() : name.value();
     }
 
     /** Returns the JSON mapper, which writes each value on a single line. */
@@ -91,6 +98,7 @@ public final class LockstepMapper {
 
     /** Parses the input into an untyped tree. The YAML mapper also accepts JSON, including tabs that YAML forbids. */
     public JsonNode readTree(String text) {
+        // a program may pass the result of Files.readString, which keeps a byte-order mark
         String marked = text.startsWith("\ufeff") ? text.substring(1) : text;
         JsonNode tree = isYaml ? readYaml(marked) : JsonText.read(marked);
         if (tree.isMissingNode()) {
