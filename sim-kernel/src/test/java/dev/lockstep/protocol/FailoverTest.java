@@ -37,6 +37,18 @@ class FailoverTest {
     }
 
     @Test
+    void onlyTheResponseToALaterRequestReopensAClosedServer() {
+        failover.onRequest(HOME);
+        failover.onNotice(new ConnectionNotice(HOME, false));
+        failover.onResponse(HOME);
+        assertThat(failover.isUsable(HOME)).isFalse();
+
+        failover.onRequest(HOME);
+        failover.onResponse(HOME);
+        assertThat(failover.isUsable(HOME)).isTrue();
+    }
+
+    @Test
     void aClientReturnsToItsRegionAndThenToItsHome() {
         timeOut(HOME);
         timeOut(NEIGHBOUR);

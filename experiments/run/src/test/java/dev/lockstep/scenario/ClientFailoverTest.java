@@ -59,6 +59,48 @@ class ClientFailoverTest {
                 .isBetween(900.0, 1100.0);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            protocol: raft, options: {initialState: {term: 1, leader: 0}, retryTimeout: 400ms} | 0.8
+            protocol: raft, options: {initialState: {term: 1, leader: 0}, retryTimeout: 400ms, requests: {forwarding: true, timeout: 2s}} | 0.8
+            protocol: raft, options: {initialState: {term: 1, leader: 0}, retryTimeout: 400ms, requests: {forwarding: true, timeout: 2s, members: [0]}} | 0.8
+            protocol: raft, options: {initialState: {term: 1, leader: 0}, requests: {forwarding: true, timeout: 2s, atMostOnce: true}} | 0.8
+            protocol: raft, options: {initialState: {term: 1, leader: 0}, retryTimeout: 400ms, reads: {mode: FOLLOWER_READ_INDEX}} | 0.8
+            protocol: gossip | 0.8
+            protocol: rumor | 0
+            protocol: broadcast | 0
+            protocol: swim, options: {extensions: {userEvents: {enabled: true}}} | 0
+            """)
+    void aServerThatStallsAndRestartsCausesNoStormOfRequests(String system, double readShare) {
+        Scenario scenario = Scenario.fromYaml("""
+                {%s, nodes: 3, clients: 1, duration: 6s,
+                 network: {ordering: DATAGRAM, latency: {uniform: {min: 500us, max: 6ms}}},
+                 workload: {closedLoop: {outstanding: 24, thinkTime: {exponential: {mean: 250ms}}, start: 200ms, stop: 3s,
+                                         operations: {readShare: %s}}},
+                 faults: [stall: {node: 0, at: 1s, lasts: 817ms}, crash: {node: 0, at: 1311ms, restartAfter: 100ms},
+                          crash: {node: 0, at: 1640ms, restartAfter: 100ms}]}
+                """.formatted(system, readShare));
+        RunResult result = Runner.run(scenario, 1);
+
+        assertThat(result.operations().invoked()).isGreaterThan(50);
+        assertThat(result.messages().values().stream()
+                        .mapToLong(kind -> kind.messages())
+                        .max()
+                        .orElseThrow())
+                .isLessThan(20 * result.operations().invoked());
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {2, 5, 7})
+    void responsesThatArriveAfterTheNoticeOfAnExitCostNoTimeout(long seed) {
+        Scenario scenario = Scenario.fromYaml("{" + ATTACHED + """
+                , nodes: 3, clients: 3, duration: 2s, network: {latency: {uniform: {min: 1ms, max: 5ms}}},
+                workload: {closedLoop: {outstanding: 30, start: 400ms, stop: 600ms, operations: {readShare: 0}}},
+                faults: [kill: {node: 1, at: 500ms}]}""");
+
+        assertThat(Runner.run(scenario, seed).wholeRunLatency().maxMillis()).isLessThan(100);
+    }
+
     @Test
     void anExitIsSilentAcrossAPartition() {
         RunResult result = run(

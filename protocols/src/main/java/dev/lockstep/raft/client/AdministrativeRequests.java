@@ -162,6 +162,7 @@ final class AdministrativeRequests {
     private void send(NodeContext context, PendingAction pending, int server, long timeoutNanos) {
         pending.target = server;
         pending.deadlineNanos = context.monotonicNanos() + timeoutNanos;
+        failover.onRequest(server);
         context.send(server, pending.request);
     }
 
