@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.lockstep.protocol.Synchrony;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +37,16 @@ class GossipStoreTest {
         assertThat(value(result, "staleReadShare")).isEqualTo(staleShare);
         assertThat(value(result, "entriesReceived"))
                 .isEqualTo(value(run(1, fields, WRITES_THEN_READS), "entriesReceived"));
+    }
+
+    @Test
+    void everyReplicaPaysForEachWriteThatItStores() {
+        RunResult result = Runner.run(Scenario.fromYaml("""
+                {protocol: gossip, nodes: 5, costs: {apply: 1ms}, duration: 30s,
+                 workload: {openLoop: {rate: 20, operations: {readShare: 0, keys: {count: 1000000}}}}}"""), 1);
+
+        assertThat(Objects.requireNonNull(result.window()).costs().get("cpuMicrosPerOperation"))
+                .isBetween(4500.0, 5500.0);
     }
 
     @ParameterizedTest
