@@ -22,9 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A study names the differences between its protocols that apply to its scenario, and the conditions of its table. */
 class ProtocolDifferencesTest {
-    private static final String LARGE =
-            "clients of pbft send requests above 255 B (batching.inlineBytes) to every replica";
-    private static final List<String> KINDS = List.of(LARGE, "timeouts differ", "reads differ", "no wait for a disk");
+    private static final List<String> KINDS = List.of("timeouts differ", "reads differ", "no wait for a disk");
     private static final String DEADLINE = "availability counts the requests that succeeded within the deadline of ";
 
     @TempDir
@@ -35,10 +33,10 @@ class ProtocolDifferencesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             raft,pbft   | readShare: 0                  | deadline: 1s                         | none
-            raft,pbft   | readShare: 0, valueSize: 4KiB | deadline: 1s                         | with no such option in raft
+            raft,pbft   | readShare: 0, valueSize: 4KiB | deadline: 1s                         | none
             raft,pbft   | readShare: 1, valueSize: 4KiB | deadline: 1s                         | reads differ: reads.mode=READ_INDEX (raft), optimizations.readOnly=false (pbft)
-            raft,pbft   | readShare: 0                  | faults: [{crash: {node: 1, at: 3s}}] | timeouts differ: raft 1s to 2s, pbft 2s
-            raft,pbft   | readShare: 0                  | network: {loss: 0.01}                | timeouts differ: raft 1s to 2s, pbft 2s
+            raft,pbft   | readShare: 0                  | faults: [{crash: {node: 1, at: 3s}}] | timeouts differ: raft 1s to 2s, pbft 1s
+            raft,pbft   | readShare: 0                  | network: {loss: 0.01}                | timeouts differ: raft 1s to 2s, pbft 1s
             raft,gossip | readShare: 0, valueSize: 4KiB | deadline: 1s                         | no wait for a disk in gossip
             pbft        | valueSize: 4KiB               | faults: [{crash: {node: 1, at: 3s}}] | none
             """)
@@ -55,21 +53,13 @@ class ProtocolDifferencesTest {
     }
 
     @Test
-    void aSweepOfTheValueSizeAcrossTheLimitExplainsTheFailover() throws IOException {
-        String file = file("readShare: 0", "deadline: 1s");
-
-        assertThat(lockstep("sweep", file, "--set=protocol=pbft", "--set=workload.valueSize=100B,1KiB"))
-                .contains("100B or 1KiB values", LARGE, "shortens failover");
-    }
-
-    @Test
     void aComparisonAndASearchNameThemToo() throws IOException {
-        String file = file("readShare: 0, valueSize: 4KiB", "network: {bandwidth: 5Mbps}");
+        String file = file("valueSize: 4KiB", "network: {bandwidth: 5Mbps}");
 
         assertThat(lockstep("compare", file, "--arm", "protocol=pbft"))
-                .contains("5Mbps NICs", "4KiB values", LARGE, DEADLINE + "1s");
+                .contains("5Mbps NICs", "4KiB values", "reads differ", DEADLINE + "1s");
         assertThat(lockstep("tune", file, "--minimize", "latency.p50", "--over", "protocol=raft,pbft"))
-                .contains(LARGE);
+                .contains("reads differ");
     }
 
     @Test
@@ -80,9 +70,9 @@ class ProtocolDifferencesTest {
 
         copy.run(() -> {
             assertThat(lockstep("sweep", file, "--set", "protocol=pbft," + copy.name()))
-                    .doesNotContain("inlineBytes", " differ", "no wait");
+                    .doesNotContain(" differ", "no wait");
             assertThat(lockstep("sweep", file, "--set", "protocol=raft," + copy.name()))
-                    .contains("clients of " + copy.name() + " send", "timeouts differ", "reads differ");
+                    .contains("timeouts differ", "reads differ");
         });
     }
 
@@ -101,7 +91,7 @@ class ProtocolDifferencesTest {
                 .runOnThreads(RealThreads.defaults().withWarmUp(Duration.ZERO))
                 .report(page);
 
-        assertThat(page).content().contains(LARGE, "reads differ", "no wait for a disk in gossip");
+        assertThat(page).content().contains("reads differ", "no wait for a disk in gossip");
     }
 
     @Test

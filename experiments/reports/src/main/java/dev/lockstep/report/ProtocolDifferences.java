@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * States how the protocols of a study differ in timeouts, reads, durability and the distribution of large values, because that can
+ * States how the protocols of a study differ in timeouts, reads and durability, because that can
  * decide a result more than the protocols do. Only timeouts are declared, so the other options are recognized by name.
  */
 final class ProtocolDifferences {
@@ -40,9 +40,6 @@ final class ProtocolDifferences {
     private static final Pattern READS =
             Pattern.compile("(?i)\\b(read|query)\\w*\\.?(mode|only|option|policy|consistency)=|(\\br|(?-i:R))eads=");
     private static final Pattern DURABILITY = Pattern.compile("(?i)(persistence|durable|durability|fsync|forceSync)=");
-
-    /** The option of PBFT and its copies, above which a client sends its request to every replica. */
-    private static final String INLINE_BYTES = "batching.inlineBytes";
 
     /** A column of a scorecard, or a row of another study. Several rows may have the same name. */
     private record Subject(
@@ -55,16 +52,6 @@ final class ProtocolDifferences {
 
         Subject(String name, Scenario scenario, boolean isLinearizable, @Nullable Double fsyncs, double p99Millis) {
             this(name, scenario, ScenarioTree.of(scenario).toJson().path("options"), isLinearizable, fsyncs, p99Millis);
-        }
-
-        JsonNode inlineBytes() {
-            return options.at("/" + INLINE_BYTES.replace('.', '/'));
-        }
-
-        boolean clientsSendValues() {
-            return inlineBytes().isIntegralNumber()
-                    && ValueSizes.hasWriteAbove(
-                            scenario.workload(), inlineBytes().asLong());
         }
 
         /** Returns the matching options as {@code path=value}. */
@@ -98,14 +85,10 @@ final class ProtocolDifferences {
     /** Returns one note with the differences that apply to the rows of a study, or none. */
     static List<String> note(RowConditions conditions) {
         List<RowConditions.Row> rows = conditions.rows();
-        // reading the options of thousands of rows takes long, and only the value size makes one protocol differ from
-        // itself
-        long kinds = rows.stream()
-                .map(row -> List.of(
-                        row.scenario().protocol(), ValueSizes.of(row.scenario().workload())))
-                .distinct()
-                .count();
-        List<String> clauses = kinds < 2
+        // reading the options of thousands of rows takes long
+        long protocols =
+                rows.stream().map(row -> row.scenario().protocol()).distinct().count();
+        List<String> clauses = protocols < 2
                 ? List.of()
                 : new ProtocolDifferences(rows.stream().map(ProtocolDifferences::subject)).applying();
         return clauses.isEmpty() ? List.of() : List.of(NoteText.PREFIX + String.join("; ", clauses));
@@ -121,10 +104,7 @@ final class ProtocolDifferences {
     }
 
     private List<String> applying() {
-        List<String> clauses = new ArrayList<>(largeValues());
-        if (subjects.stream().map(Subject::name).distinct().count() == 1) {
-            return clauses;
-        }
+        List<String> clauses = new ArrayList<>();
         if (subjects.stream().anyMatch(ProtocolDifferences::mayTimeOut)) {
             clauses.addAll(timeoutRanges());
         }
@@ -158,11 +138,7 @@ final class ProtocolDifferences {
         return Stream.of(
                         differing(ProtocolDifferences::timeouts, "; ").map(text -> "Timeouts differ: " + text),
                         differing(ProtocolDifferences::reads, "; ").map(text -> "Reads differ: " + text),
-                        differing(ProtocolDifferences::durability, "; ").map(text -> "Durability differs: " + text),
-                        largeValues().stream()
-                                .findFirst()
-                                .or(this::unusedLargeValues)
-                                .map(text -> "Large values differ: " + text))
+                        differing(ProtocolDifferences::durability, "; ").map(text -> "Durability differs: " + text))
                 .flatMap(Optional::stream)
                 .map(sentence -> sentence + ".")
                 .collect(Collectors.joining(" "));
@@ -215,35 +191,6 @@ final class ProtocolDifferences {
         return without.isEmpty() || without.equals(names(any -> true))
                 ? List.of()
                 : List.of("no wait for a disk in " + String.join(", ", without));
-    }
-
-    /** Names the protocols whose clients send the values of this load to every replica, unless that is so in all rows. */
-    List<String> largeValues() {
-        List<Subject> sending =
-                subjects.stream().filter(Subject::clientsSendValues).toList();
-        return sending.isEmpty() || sending.size() == subjects.size() ? List.of() : List.of(clientsSend(sending));
-    }
-
-    /** Says that the results would not hold for larger values. */
-    private Optional<String> unusedLargeValues() {
-        List<Subject> able = subjects.stream()
-                .filter(subject -> subject.inlineBytes().isIntegralNumber())
-                .toList();
-        return able.isEmpty() || able.size() == subjects.size()
-                ? Optional.empty()
-                : Optional.of(clientsSend(able) + "; this load has none");
-    }
-
-    private String clientsSend(List<Subject> sending) {
-        Set<String> others = names(subject -> !subject.inlineBytes().isIntegralNumber());
-        return "clients of " + joined(sending, Subject::name, ", ") + " send requests above "
-                + joined(sending, subject -> subject.inlineBytes().asText(), " or ") + " B (" + INLINE_BYTES
-                + ") to every replica, which spares the leader's NIC and shortens failover"
-                + (others.isEmpty() ? "" : ", with no such option in " + String.join(", ", others));
-    }
-
-    private static String joined(List<Subject> some, Function<Subject, String> text, String separator) {
-        return some.stream().map(text).distinct().collect(Collectors.joining(separator));
     }
 
     private Set<String> names(Predicate<Subject> condition) {

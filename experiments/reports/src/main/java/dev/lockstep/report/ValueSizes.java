@@ -1,21 +1,14 @@
 package dev.lockstep.report;
 
-import dev.lockstep.protocol.KeyValueOperation.Put;
-import dev.lockstep.protocol.Value;
-import dev.lockstep.random.Mix;
 import dev.lockstep.workload.KeyOwnership;
 import dev.lockstep.workload.OperationMix;
 import dev.lockstep.workload.ValueSize;
 import dev.lockstep.workload.Workload;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** The sizes of the values that a workload writes. */
 final class ValueSizes {
-
-    /** Sizes that fewer than about one write in this many have are ignored. */
-    private static final int SAMPLES = 256;
 
     private ValueSizes() {}
 
@@ -47,21 +40,5 @@ final class ValueSizes {
             return "values with a median of " + logNormal.median();
         }
         return "values of mixed sizes";
-    }
-
-    /** Returns whether a loop has a write that exceeds a size, including its key. */
-    static boolean hasWriteAbove(Workload workload, long bytes) {
-        return KeyOwnership.mixes(workload).anyMatch(mix -> hasWriteAbove(mix, bytes));
-    }
-
-    private static boolean hasWriteAbove(OperationMix mix, long bytes) {
-        return mix.readShare() < 1
-                && IntStream.range(0, SAMPLES)
-                        .anyMatch(index -> isAbove(mix.valueSize().sampleBytes(Mix.mix(0, index)), mix, bytes));
-    }
-
-    private static boolean isAbove(int valueBytes, OperationMix mix, long bytes) {
-        String longestKey = "k" + (mix.keys().count() - 1);
-        return (long) valueBytes + new Put(longestKey, new Value("", 0)).sizeBytes() > bytes;
     }
 }

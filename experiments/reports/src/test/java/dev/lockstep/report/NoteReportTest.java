@@ -34,7 +34,7 @@ class NoteReportTest {
     @ParameterizedTest
     @EnumSource(
             mode = EnumSource.Mode.EXCLUDE,
-            names = {"RETRY_BEFORE_ELECTION", "NETWORK_LOSS"})
+            names = {"RETIRED", "NETWORK_LOSS"})
     void everyKindIsReportedOnceWithItsRunsInEveryFormat(Kind kind) {
         NoteCounts counts = new NoteCounts();
         counts.add("a", List.of(), stored(List.of(new RunNote(kind, "QUOTA", 0.5))));
@@ -154,32 +154,9 @@ class NoteReportTest {
 
     @Test
     void aStoredNoteOfADeletedKindIsReadAndOmitted() {
-        assertThat(stored(List.of(new RunNote(Kind.RETRY_BEFORE_ELECTION, "retryTimeout=2s", 0)))
+        assertThat(stored(List.of(new RunNote(Kind.RETIRED, "retryTimeout=2s", 0)))
                         .all())
                 .isEmpty();
-    }
-
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {
-                "faults: [crash: {node: leader, at: 3s}] | true",
-                "faults: [crash: {node: leader, at: 3s}], window: {until: 2500ms} | false",
-                "faults: [crash: {node: leader, at: 3s}, partition: {groups: [[0, 1, 2], [3]], at: 3s, lasts: 2s}] | false"
-            })
-    void theRetryTimeoutIsNamedOnlyIfAShorterOneReducesTheDowntime(String fields, boolean isNamed) {
-        String yaml = "{protocol: raft, nodes: 3, clients: 1, duration: 7s, network: {ordering: DATAGRAM},"
-                + " workload: {openLoop: {rate: 50}}, " + fields + ", options: {" + FAST;
-        RunResult usual = Runner.run(Scenario.fromYaml(yaml + "}}"), 1);
-        RunResult shorter = Runner.run(Scenario.fromYaml(yaml + ", retryTimeout: 100ms}}"), 1);
-
-        assertThat(RunNotes.of(usual).recorded(Kind.RETRY_AFTER_ELECTION).isPresent())
-                .isEqualTo(isNamed)
-                .isEqualTo(downtime(shorter) < downtime(usual) / 2);
-    }
-
-    private static double downtime(RunResult result) {
-        return result.measures().getOrDefault("downtimeSeconds", Double.NaN).doubleValue();
     }
 
     private static RunNotes stored(List<RunNote> notes) {
@@ -196,9 +173,8 @@ class NoteReportTest {
                 "protocol: pbft, duration: 5s | ''",
                 "protocol: gossip, duration: 5s | ''",
                 "protocol: raft, duration: 5s, faults: [crash: {node: 0, at: 0s}], workload: {openLoop: {start: 4s}} | ''",
-                CRASH + "protocol: raft, options: {" + FAST + "} | RETRY_AFTER_ELECTION",
-                CRASH + "protocol: raft, nodes: 6, clients: 2, groups: 2, options: {" + FAST
-                        + "} | RETRY_AFTER_ELECTION",
+                CRASH + "protocol: raft, options: {" + FAST + "} | ''",
+                CRASH + "protocol: raft, nodes: 6, clients: 2, groups: 2, options: {" + FAST + "} | ''",
                 CRASH + "protocol: raft, options: {retryTimeout: 60ms, " + FAST + "} | ''",
                 CRASH + "protocol: raft, " + SLOW + " | LONG_STARTUP",
                 CRASH + "protocol: pbft, options: {viewChangeTimeout: 200ms} | ''",
