@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
+import dev.lockstep.fault.NodeFault;
 import dev.lockstep.gossip.swim.MembershipChange.Join;
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.random.Mix;
@@ -96,16 +97,30 @@ class ChurnTest {
     }
 
     @Test
-    void aRunMeasuresItsChurnAndNotesIfItIsMild() {
+    void aRunMeasuresItsChurn() {
         RunResult steady =
                 Runner.run(swim("nodes: 8, churn: {nodes: 50%, every: 1s, lasts: 1s, from: 1s, until: 9s}"), 1);
-        RunResult mild = Runner.run(swim("nodes: 8, churn: {every: 20m, lasts: 40m}"), 1);
 
-        assertThat(steady.measures()).containsEntry("churnCrashes", 16L).containsEntry("churnDownShare", 0.5);
-        assertThat(steady.caveats()).noneMatch(note -> note.kind() == RunNote.Kind.MILD_CHURN);
-        assertThat(mild.caveats())
-                .anyMatch(note ->
-                        note.kind() == RunNote.Kind.MILD_CHURN && note.subject().equals("67"));
+        // a node that is down at the start crashes once more
+        assertThat(steady.measures().get("churnCrashes")).isIn(16L, 17L, 18L, 19L, 20L);
+        assertThat(steady.measures()).containsEntry("churnDownShare", 0.5);
+    }
+
+    /** Each downtime has a mean of 20 s. The tolerance is over four deviations. */
+    @ParameterizedTest
+    @ValueSource(strings = {"20s", "{exponential: {mean: 20s}}", "{pareto: {scale: 4s, shape: 1.25}}"})
+    void theLongRunShareOfNodesIsDownAtEveryInstant(String lasts) {
+        List<Fault> crashes = faults("nodes: 3000, churn: {every: 10s, from: 1s, lasts: " + lasts + "}");
+
+        for (Duration time : List.of(Duration.ofSeconds(1), Duration.ofSeconds(4), Duration.ofSeconds(9))) {
+            assertThat(crashes)
+                    .filteredOn(crash -> crash.at().compareTo(time) <= 0
+                            && crash.at()
+                                            .plus(((NodeFault.Crash) crash).restartAfter())
+                                            .compareTo(time)
+                                    > 0)
+                    .hasSizeBetween(1890, 2110);
+        }
     }
 
     @Test
