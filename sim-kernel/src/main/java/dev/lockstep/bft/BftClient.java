@@ -6,6 +6,7 @@ import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.Timer;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.InFlightLimit;
 import dev.lockstep.protocol.Invoke;
 import dev.lockstep.protocol.KeyValueOperation;
 import dev.lockstep.protocol.Outcome;
@@ -31,21 +32,22 @@ final class BftClient implements Node {
     private final Cluster cluster;
     private final int matchingReplies;
     private final long timeoutNanos;
-    private final int maxOutstanding;
+    private final InFlightLimit limit;
     private final Queue<Invoke> queued = new ArrayDeque<>();
     private final TreeMap<Long, Pending> pending = new TreeMap<>();
     /** The requests in the order of their deadlines. Completed ones are skipped when they reach the head. */
     private final Queue<Retry> retries = new ArrayDeque<>();
 
-    private record Pending(Signed<Request> request, Map<Outcome, BitSet> repliers) {}
+    private record Pending(
+            Signed<Request> request, Map<Outcome, BitSet> repliers, int othersInFlight, long sentNanos) {}
 
     private record Retry(long operationId, long dueNanos) {}
 
-    BftClient(Cluster cluster, int matchingReplies, long timeoutNanos, int maxOutstanding) {
+    BftClient(Cluster cluster, int matchingReplies, long timeoutNanos, InFlightLimit limit) {
         this.cluster = cluster;
         this.matchingReplies = matchingReplies;
         this.timeoutNanos = timeoutNanos;
-        this.maxOutstanding = maxOutstanding;
+        this.limit = limit;
     }
 
     @Override
@@ -58,7 +60,7 @@ final class BftClient implements Node {
         } else if (message instanceof Answer answer && cluster.isReplica(from)) {
             onAnswer(context, from, answer);
         }
-        while (!queued.isEmpty() && pending.size() < maxOutstanding) {
+        while (!queued.isEmpty() && pending.size() < limit.requests()) {
             begin(context, queued.remove());
         }
     }
@@ -71,7 +73,11 @@ final class BftClient implements Node {
             return;
         }
         Request request = new Request(id, 1, pending.isEmpty() ? id : Math.min(id, pending.firstKey()), operation);
-        Pending added = new Pending(SignatureScheme.ED25519.sign(context, request), new LinkedHashMap<>());
+        Pending added = new Pending(
+                SignatureScheme.ED25519.sign(context, request),
+                new LinkedHashMap<>(),
+                pending.size(),
+                context.monotonicNanos());
         pending.put(id, added);
         if (retries.isEmpty()) {
             context.setTimer(Timers.RETRY, timeoutNanos);
@@ -93,6 +99,7 @@ final class BftClient implements Node {
         repliers.set(from);
         if (repliers.cardinality() >= matchingReplies) {
             pending.remove(answer.operationId());
+            limit.onResponse(answered.othersInFlight, context.monotonicNanos() - answered.sentNanos);
             context.emit(new ClientEvent.Succeeded(answer.operationId(), answer.outcome()));
         }
     }

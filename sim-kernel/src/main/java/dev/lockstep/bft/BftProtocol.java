@@ -7,6 +7,7 @@ import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.protocol.ByzantineBehaviour;
 import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.InFlightLimit;
 import dev.lockstep.protocol.LivenessRule;
 import dev.lockstep.protocol.Measure;
 import dev.lockstep.protocol.Metric;
@@ -111,7 +112,7 @@ public abstract class BftProtocol<O extends Record> extends ReplicationProtocol<
                 cluster,
                 quorumSizes(options, cluster).weak(),
                 clientTimeout(options).toNanos(),
-                maxOutstanding(options));
+                new InFlightLimit(initialOutstanding(options), maxOutstanding(options)));
     }
 
     /** Returns the checks {@code agreement}, {@code same-entries-everywhere} and {@code possible-decisions}, which ignore Byzantine replicas. */

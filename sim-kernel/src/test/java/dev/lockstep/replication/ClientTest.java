@@ -12,6 +12,7 @@ import dev.lockstep.protocol.ConnectionNotice;
 import dev.lockstep.protocol.Failover;
 import dev.lockstep.protocol.Invoke;
 import dev.lockstep.protocol.KeyValueOperation;
+import dev.lockstep.protocol.Outcome;
 import dev.lockstep.protocol.Value;
 import dev.lockstep.replication.ClientMessage.Request;
 import dev.lockstep.testing.Effect;
@@ -19,6 +20,8 @@ import dev.lockstep.testing.RecordingContext;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ClientTest {
 
@@ -28,7 +31,7 @@ class ClientTest {
     private final RecordingContext context = new RecordingContext(3);
     private final Node client = Hosting.node(services -> new Client(
             services,
-            new Client.Policy(SECOND, false, false, 10),
+            new Client.Policy(SECOND, Duration.ofMillis(200), false, false, 2, 10),
             new Routing(services, new Failover(3, 0, any -> true, any -> false), SECOND)));
 
     @BeforeEach
@@ -62,6 +65,39 @@ class ClientTest {
         input(new Administer(7, new GroupAction.TransferLeadership(1)));
 
         assertThat(context.sent()).extracting(Effect.Sent::to).containsExactly(0, 2, 2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10, 200", "100, 300", "500, 1000"})
+    void theTimeoutFallsToThatOfAnElectionUnlessTheLinksAreSlow(long latencyMillis, long timeoutMillis) {
+        input(READ);
+        context.advance(Duration.ofMillis(latencyMillis));
+        answer(READ.operationId());
+        input(new Invoke(2, READ.operation()));
+
+        Effect.TimerSet timer = context.effects().stream()
+                .filter(Effect.TimerSet.class::isInstance)
+                .map(Effect.TimerSet.class::cast)
+                .reduce((earlier, later) -> later)
+                .orElseThrow();
+        assertThat(Duration.ofNanos(context.remainingNanos(timer.timer()))).hasMillis(timeoutMillis);
+    }
+
+    @Test
+    void theLimitOnOperationsInFlightRisesWhileNoneQueuesAtTheServers() {
+        for (long id = 1; id <= 20; id++) {
+            input(new Invoke(id, READ.operation()));
+        }
+        assertThat(context.sent()).hasSize(2);
+
+        context.advance(Duration.ofMillis(100));
+        answer(1);
+        answer(2);
+        assertThat(context.sent()).hasSize(2 + 4);
+    }
+
+    private void answer(long operationId) {
+        client.receive(context, 0, new ClientMessage.Answer(operationId, Outcome.DONE));
     }
 
     private void rejectLast(int server, int hint) {

@@ -17,6 +17,7 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -135,8 +136,8 @@ class ReplicationKitTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"8, 500, true", "8, 200, false", "1000, 500, false"})
-    void aLoadThatTheClientsLimitHasANote(int limit, int rate, boolean isLimited) {
+    @CsvSource({"8, true", "1000, false"})
+    void onlyAStatedMaximumLimitsTheThroughput(int limit, boolean isLimited) {
         // two clients with 8 requests of about 40 ms each reach 400 op/s
         RunResult result = Runner.run(Scenario.fromYaml("""
             protocol: fixed-leader
@@ -144,11 +145,28 @@ class ReplicationKitTest {
             duration: 5s
             network: {latency: 10ms}
             options: {maxOutstanding: %d}
-            workload: {rate: %d}
-            """.formatted(limit, rate)), 1);
+            workload: {rate: 500}
+            """.formatted(limit)), 1);
 
-        assertThat(result.caveats().contains(new RunNote(RunNote.Kind.CLIENT_LIMIT, "" + limit, 0)))
+        assertThat(Objects.requireNonNull(result.window()).requests().operationsPerSecond() < 450)
                 .isEqualTo(isLimited);
+    }
+
+    @Test
+    void aServerThatStallsAndRestartsCausesNoStormOfRequests() {
+        RunResult result = Runner.run(Scenario.fromYaml("""
+            protocol: fixed-leader
+            nodes: 3
+            clients: 1
+            duration: 6s
+            network: {ordering: DATAGRAM, latency: {uniform: {min: 500us, max: 6ms}}}
+            workload: {closedLoop: {outstanding: 24, thinkTime: {exponential: {mean: 250ms}}, start: 200ms, stop: 3s}}
+            faults: [stall: {node: 0, at: 1s, lasts: 817ms}, crash: {node: 0, at: 1311ms, restartAfter: 100ms}]
+            checks: {linearizability: false, invariants: false}
+            """), 1);
+
+        assertThat(result.operations().invoked()).isGreaterThan(50);
+        assertThat(retries(result)).isLessThan(20 * result.operations().invoked());
     }
 
     private static long retries(RunResult result) {

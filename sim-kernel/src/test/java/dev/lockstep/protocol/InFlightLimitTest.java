@@ -1,19 +1,19 @@
-package dev.lockstep.pbft.client;
+package dev.lockstep.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-class LaneLimitTest {
+class InFlightLimitTest {
 
-    private final LaneLimit limit = new LaneLimit(1_000, 10_000);
+    private final InFlightLimit limit = new InFlightLimit(1_000, 10_000);
 
     @Test
     void itIsTwiceTheRequestsThatWereServedWithoutQueueing() {
         limit.onResponse(0, 500);
-        assertThat(limit.lanes()).isEqualTo(1_000);
+        assertThat(limit.requests()).isEqualTo(1_000);
         limit.onResponse(1_499, 500);
-        assertThat(limit.lanes()).isEqualTo(3_000);
+        assertThat(limit.requests()).isEqualTo(3_000);
     }
 
     @Test
@@ -21,14 +21,14 @@ class LaneLimitTest {
         limit.onResponse(0, 1_500);
         for (int round = 0; round < 100; round++) {
             // the cluster serves 1,500 requests in the lowest latency
-            limit.onResponse(limit.lanes() - 1, Math.max(1_500, limit.lanes()));
+            limit.onResponse(limit.requests() - 1, Math.max(1_500, limit.requests()));
         }
-        assertThat(limit.lanes()).isEqualTo(3_000);
+        assertThat(limit.requests()).isEqualTo(3_000);
     }
 
     @Test
     void itStopsAtItsMaximum() {
         limit.onResponse(9_000, 500);
-        assertThat(limit.lanes()).isEqualTo(10_000);
+        assertThat(limit.requests()).isEqualTo(10_000);
     }
 }
