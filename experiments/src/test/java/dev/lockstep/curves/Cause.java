@@ -27,10 +27,6 @@ enum Cause {
     OPEN_EXCHANGES,
     /** A workload of only reads has no writes to deliver. */
     NO_WRITES,
-    /** PBFT's {@code batching.maxBytes} holds one request fewer. */
-    BATCH_BYTES,
-    /** Above {@code batching.inlineBytes}, PBFT's backups get a request at once, and time out without the client's retry. */
-    SEPARATE_REQUESTS,
     /**
      * After a short partition, a retransmitted pre-prepare lets PBFT's backups execute one batch. That restarts their timers,
      * although the primary has left its view.

@@ -5,6 +5,7 @@ import dev.lockstep.pbft.ClientMessage.Request;
 import dev.lockstep.random.Mix;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntPredicate;
 
 /**
  * The immutable sequence of requests ordered by one pre-prepare. The batch digest is computed from the request digests,
@@ -66,6 +67,10 @@ public final class Batch {
      */
     public record Reference(int client, int lane, long digest) implements Entry {
 
+        static Reference to(Request request) {
+            return new Reference(request.client(), request.lane(), request.digest());
+        }
+
         @Override
         public int sizeBytes() {
             return 8 + PbftMessage.DIGEST_BYTES;
@@ -109,20 +114,56 @@ public final class Batch {
         return sizeBytes;
     }
 
+    /** Returns what a pre-prepare carries for a request. */
+    static Entry entryOf(Request request, int inlineBytes) {
+        return request.operation().sizeBytes() > inlineBytes ? Reference.to(request) : new Inline(request);
+    }
+
     /** Returns this batch in wire form, with references for operations larger than {@code inlineBytes}. */
     Batch withReferences(int inlineBytes) {
         List<Entry> sent = new ArrayList<>(entries.size());
         boolean same = true;
         for (Entry entry : entries) {
-            if (entry instanceof Inline inline && inline.request().operation().sizeBytes() > inlineBytes) {
-                Request request = inline.request();
-                sent.add(new Reference(request.client(), request.lane(), request.digest()));
-                same = false;
-            } else {
-                sent.add(entry);
-            }
+            Entry wire = entry instanceof Inline inline ? entryOf(inline.request(), inlineBytes) : entry;
+            sent.add(wire);
+            same &= wire.getClass() == entry.getClass();
         }
         return same ? this : new Batch(sent);
+    }
+
+    /** Divides the wanted bodies among copies of this complete batch. Each has at most {@code maxBytes} of them, or a single one. */
+    List<Batch> parts(IntPredicate isWanted, int maxBytes) {
+        List<Entry> references = entries.stream()
+                .<Entry>map(entry -> entry instanceof Inline inline ? Reference.to(inline.request()) : entry)
+                .toList();
+        List<Batch> parts = new ArrayList<>();
+        List<Entry> part = new ArrayList<>(references);
+        long bytes = 0;
+        for (int position = 0; position < size(); position++) {
+            if (isWanted.test(position)) {
+                Entry body = entries.get(position);
+                if (bytes > 0 && bytes + body.sizeBytes() > maxBytes) {
+                    parts.add(new Batch(part));
+                    part = new ArrayList<>(references);
+                    bytes = 0;
+                }
+                part.set(position, body);
+                bytes += body.sizeBytes();
+            }
+        }
+        parts.add(new Batch(part));
+        return parts;
+    }
+
+    /** Returns this batch with the bodies that another part of it adds. */
+    Batch with(Batch part) {
+        List<Entry> merged = new ArrayList<>(entries);
+        for (int position = 0; position < Math.min(size(), part.size()); position++) {
+            if (merged.get(position) instanceof Reference && part.entries.get(position) instanceof Inline body) {
+                merged.set(position, body);
+            }
+        }
+        return new Batch(merged);
     }
 
     @Override

@@ -9,16 +9,21 @@ import dev.lockstep.pbft.Slot.Stage;
 import dev.lockstep.pbft.TransferMessage.BatchData;
 import dev.lockstep.pbft.TransferMessage.FetchBatch;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the missing requests of incomplete batches. Large requests arrive separately from their clients (thesis
  * §5.1.5), and batches chosen by a view change may have to be fetched from other replicas (OSDI'99 §4.4). A replica
  * prepares a batch only if it has all of its requests, so several correct replicas store every prepared batch.
+ *
+ * <p>The bodies of a batch can be far larger than its pre-prepare. A replica therefore fetches only those that it lacks, and gets
+ * them in parts of at most {@code maxBytes}. A part has digests for all other requests, so the batch's digest verifies each part.
  */
 final class BatchAssembly {
 
@@ -27,6 +32,9 @@ final class BatchAssembly {
     /** The incomplete batches of the current view, by sequence number. There are usually few. */
     private final Map<Long, Missing> missing = new LinkedHashMap<>();
 
+    /** The clients whose requests had to be fetched, and that have sent none to this replica since. */
+    private final BitSet unheard = new BitSet(0);
+
     private int fetchCount;
 
     BatchAssembly(Replica replica, RequestPool pool) {
@@ -34,8 +42,12 @@ final class BatchAssembly {
         this.pool = pool;
     }
 
-    /** Records a possibly incomplete batch received in a pre-prepare or from another replica. */
+    /** Records the possibly incomplete batch of a pre-prepare. */
     void expect(NodeContext context, Slot slot, Batch batch) {
+        record(slot, batch, verify(context, batch));
+    }
+
+    private boolean verify(NodeContext context, Batch batch) {
         boolean authentic = true;
         for (int i = 0; i < batch.size(); i++) {
             if (batch.entries().get(i) instanceof Inline inline) {
@@ -43,12 +55,32 @@ final class BatchAssembly {
                 authentic &= isInPool(request) || replica.authentication.accepts(context, request);
             }
         }
+        return authentic;
+    }
+
+    private void record(Slot slot, Batch batch, boolean authentic) {
         if (authentic && batch.isComplete()) {
             slot.batch = batch;
             missing.remove(slot.sequence);
         } else {
             missing.put(slot.sequence, new Missing(batch, authentic));
         }
+    }
+
+    void heardFrom(int client) {
+        if (client >= 0) {
+            unheard.clear(client);
+        }
+    }
+
+    /** Returns whether it is futile to wait for the clients' copies: they were lost during a restart, or a client cannot reach this replica. */
+    boolean expectsNoCopies(Batch batch) {
+        return replica.isCatchingUp
+                || (!unheard.isEmpty()
+                        && batch.entries().stream()
+                                .anyMatch(entry -> entry instanceof Reference reference
+                                        && reference.client() >= 0
+                                        && unheard.get(reference.client())));
     }
 
     /** Returns the batch with all requests inlined if the pool holds them, and otherwise unchanged. */
@@ -117,25 +149,43 @@ final class BatchAssembly {
         }
     }
 
-    /** Requests the batch of a slot from a peer. */
+    /** Requests what this replica lacks of a slot's batch from a peer. */
     void fetch(NodeContext context, Slot slot, int peer) {
+        Missing known = missing.get(slot.sequence);
+        List<Integer> positions = List.of();
+        if (known != null && known.part != null) {
+            // the pool holds a request only until the next one of its lane arrives
+            Batch part = inlineKnown(known.part);
+            missing.put(slot.sequence, new Missing(part, known.authentic));
+            positions = IntStream.range(0, part.size())
+                    .filter(position -> part.entries().get(position) instanceof Reference)
+                    .boxed()
+                    .toList();
+        }
         Authenticator authenticator = replica.authentication.directForOne(context);
-        context.send(peer, new FetchBatch(slot.sequence, slot.digest, replica.id, authenticator));
+        context.send(peer, new FetchBatch(slot.sequence, slot.digest, positions, replica.id, authenticator));
     }
 
-    /** Replies with the requested batch, if this replica has it. */
-    void onFetch(NodeContext context, int from, FetchBatch message) {
-        if (replica.authentication.acceptsDirect(context, from, message)) {
-            Slot slot = replica.log.known(message.sequence());
-            Batch content = slot == null ? null : slot.content(message.digest());
-            if (content != null) {
+    /** Replies with the requested parts of a batch, if the log or the repair of gaps has it. */
+    void onFetch(NodeContext context, int from, FetchBatch message, @Nullable GapRepair repair) {
+        if (!replica.authentication.acceptsDirect(context, from, message)) {
+            return;
+        }
+        Slot slot = replica.log.known(message.sequence());
+        Batch content = slot == null ? null : slot.content(message.digest());
+        if (content == null && repair != null) {
+            content = repair.batchOf(message.sequence(), message.digest());
+        }
+        if (content != null) {
+            for (Batch part :
+                    content.parts(message::wants, replica.options.batching().maxBytes())) {
                 Authenticator authenticator = replica.authentication.directForOne(context);
-                context.send(from, new BatchData(message.sequence(), content, replica.id, authenticator));
+                context.send(from, new BatchData(message.sequence(), part, replica.id, authenticator));
             }
         }
     }
 
-    /** Handles a fetched batch. Returns the slot that was waiting for it, or null if there is none. */
+    /** Handles a part of a fetched batch. Returns the slot that was waiting for it, or null if there is none. */
     @Nullable
     Slot onData(NodeContext context, int from, BatchData message) {
         Slot slot = replica.log.known(message.sequence());
@@ -143,13 +193,46 @@ final class BatchAssembly {
         boolean awaited = slot != null
                 && slot.stage == Stage.INCOMPLETE
                 && slot.digest == batch.digest()
-                && batch.isComplete()
                 && replica.authentication.acceptsDirect(context, from, message);
         if (!awaited || slot == null) {
             return null;
         }
-        expect(context, slot, batch);
+        boolean authentic = verify(context, batch);
+        Missing known = missing.get(slot.sequence);
+        if (known == null || known.part == null || batch.isComplete()) {
+            record(slot, batch, authentic);
+        } else {
+            record(slot, known.part.with(batch), authentic && known.authentic);
+        }
+        noteUnheard(batch);
         return slot;
+    }
+
+    private void noteUnheard(Batch fetched) {
+        for (Entry entry : fetched.entries()) {
+            if (entry instanceof Inline inline
+                    && replica.lanes.contains(
+                            inline.request().client(), inline.request().lane())
+                    && !isInPool(inline.request())) {
+                unheard.set(inline.request().client());
+            }
+        }
+    }
+
+    /** Returns the batch with those requests inlined that the pool holds. */
+    private Batch inlineKnown(Batch batch) {
+        List<Entry> entries = new ArrayList<>(batch.size());
+        for (Entry entry : batch.entries()) {
+            Request found = find(pool, entry);
+            entries.add(found == null ? entry : new Inline(found));
+        }
+        return new Batch(entries);
+    }
+
+    private static @Nullable Request find(RequestPool pool, Entry entry) {
+        return entry instanceof Reference reference
+                ? pool.find(reference.client(), reference.lane(), reference.digest())
+                : null;
     }
 
     /** Discards the incomplete batches of the previous view. */
@@ -182,9 +265,7 @@ final class BatchAssembly {
             }
             List<Entry> entries = new ArrayList<>(part.size());
             for (Entry entry : part.entries()) {
-                Request found = entry instanceof Reference reference
-                        ? pool.find(reference.client(), reference.lane(), reference.digest())
-                        : null;
+                Request found = find(pool, entry);
                 if (entry instanceof Reference && found == null) {
                     return null;
                 }

@@ -8,10 +8,11 @@ import static dev.lockstep.protocol.OptionChecks.requireAtLeast;
  * @param concurrentBatches the maximum number of batches in flight at the primary (the window size). While the window
  *     is full, requests queue and are then sent together. At least 1; 16 by default
  * @param maxRequests the maximum number of requests per batch; 1 disables batching. 256 by default
- * @param maxBytes the maximum total size of the requests in a batch, including those that are transmitted separately.
+ * @param maxBytes the maximum size of a batch in a pre-prepare, where a separately transmitted request counts with its digest.
  *     A batch always holds at least one request. At least 1; 128 KiB by default
  * @param inlineBytes the size of the largest operation that is inlined in a pre-prepare. The client multicasts a larger
- *     request to all replicas, and the pre-prepare carries only its digest (thesis §5.1.5). 255 by default
+ *     request to all replicas, and the pre-prepare carries only its digest (thesis §5.1.5). 0 by default; the
+ *     paper uses 255
  */
 public record BatchingOptions(int concurrentBatches, int maxRequests, int maxBytes, int inlineBytes) {
 
@@ -23,8 +24,8 @@ public record BatchingOptions(int concurrentBatches, int maxRequests, int maxByt
             256,
             // about one millisecond on a 1 Gbit/s link
             1 << 17,
-            // the paper's threshold: for smaller requests, a digest saves little
-            255);
+            // clients send every request to all replicas, which then notice a dead primary without a client's retry
+            0);
 
     /**
      * Validates the limits.

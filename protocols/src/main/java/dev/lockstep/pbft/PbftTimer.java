@@ -21,5 +21,7 @@ public enum PbftTimer implements Timer {
     /** The client's timer for a result that a quorum of replies lacks; see {@code MissingResults}. */
     RESULT,
     /** The timer for an overdue slot; see {@code GapRepair}. */
-    REPAIR
+    REPAIR,
+    /** Expires when half of the view-change timeout has passed; see {@code ViewTimer}. */
+    OVERDUE
 }

@@ -164,7 +164,7 @@ final class RequestPool {
         boolean signed = request != null && request.authenticator().isSignature();
         while (request != null && taken.size() < limits.maxRequests()) {
             if (request.authenticator().isSignature() == signed) {
-                bytes += request.sizeBytes();
+                bytes += Batch.entryOf(request, limits.inlineBytes()).sizeBytes();
                 if (!taken.isEmpty() && bytes > limits.maxBytes()) {
                     break;
                 }

@@ -2,6 +2,7 @@ package dev.lockstep.pbft;
 
 import dev.lockstep.node.ContentHash;
 import dev.lockstep.random.Mix;
+import java.util.List;
 
 /**
  * A message for retransmission or state transfer (thesis §5.2 and §5.3). These messages are never forwarded, so the
@@ -84,8 +85,6 @@ public sealed interface TransferMessage extends ReplicaMessage
         public enum Missing {
             /** The primary's pre-prepare. */
             PRE_PREPARE,
-            /** Requests to which the pre-prepare only refers. */
-            BATCH,
             /** The receiver's prepare. */
             PREPARE,
             /** The receiver's commit. */
@@ -103,23 +102,32 @@ public sealed interface TransferMessage extends ReplicaMessage
         }
     }
 
-    /** A request for the contents of a batch whose digest is known. */
-    record FetchBatch(long sequence, long digest, int replica, Authenticator authenticator) implements TransferMessage {
+    /**
+     * A request for the contents of a batch whose digest is known.
+     *
+     * @param positions the requests that the sender lacks, or empty for all
+     */
+    record FetchBatch(long sequence, long digest, List<Integer> positions, int replica, Authenticator authenticator)
+            implements TransferMessage {
 
         private static final long KIND = ContentHash.hash("pbft-fetch-batch");
 
+        boolean wants(int position) {
+            return positions.isEmpty() || positions.contains(position);
+        }
+
         @Override
         public int sizeBytes() {
-            return HEADER_BYTES + 8 + DIGEST_BYTES + authenticator.sizeBytes();
+            return HEADER_BYTES + 8 + DIGEST_BYTES + 2 * positions.size() + authenticator.sizeBytes();
         }
 
         @Override
         public long contentHash() {
-            return Mix.mix(Mix.mix(KIND + replica, sequence), digest);
+            return Mix.mix(Mix.mix(Mix.mix(KIND + replica, sequence), digest), positions.hashCode());
         }
     }
 
-    /** The response to a {@link FetchBatch}: the complete batch, which the receiver verifies against the digest. */
+    /** A response to a {@link FetchBatch}: the batch with some or all of its bodies, which the receiver verifies against the digest. */
     record BatchData(long sequence, Batch batch, int replica, Authenticator authenticator) implements TransferMessage {
 
         private static final long KIND = ContentHash.hash("pbft-batch-data");
@@ -131,7 +139,7 @@ public sealed interface TransferMessage extends ReplicaMessage
 
         @Override
         public long contentHash() {
-            return Mix.mix(Mix.mix(KIND + replica, sequence), batch.digest());
+            return Mix.mix(Mix.mix(Mix.mix(KIND + replica, sequence), batch.digest()), batch.sizeBytes());
         }
     }
 

@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  * <p>The primary runs the timer too. If f faulty replicas commit a batch with only some correct replicas, the primary
  * may be among those that lack it, and without the primary too few replicas would request a view change.
  *
+ * <p>Halfway, the replica relays the request and fetches the batches that it lacks. Otherwise it would blame the primary for a
+ * client's message that one of them did not receive.
+ *
  * <p>During a view change, the timer starts once a quorum has requested the view. The timeout doubles after each
  * expiry. Joining a view change or rejecting a new view does not double it; otherwise a few consecutive faulty
  * primaries could raise it to hours. Only the execution of the oldest request resets the timeout. A client that sends
@@ -124,12 +127,14 @@ final class ViewTimer {
         awaited = pool.oldest();
         int doublings = Math.min(MAX_DOUBLINGS, Math.max(0, consecutiveTimeouts - 1));
         context.setTimer(PbftTimer.VIEW_CHANGE, timeoutNanos << doublings);
+        context.setTimer(PbftTimer.OVERDUE, (timeoutNanos << doublings) / 2);
     }
 
     private void stop(NodeContext context) {
         if (running) {
             running = false;
             context.cancelTimer(PbftTimer.VIEW_CHANGE);
+            context.cancelTimer(PbftTimer.OVERDUE);
         }
     }
 }

@@ -11,6 +11,8 @@ import dev.lockstep.pbft.OrderingMessage.Commit;
 import dev.lockstep.pbft.OrderingMessage.PrePrepare;
 import dev.lockstep.pbft.OrderingMessage.Prepare;
 import dev.lockstep.protocol.Value;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** OSDI'99 §4.2, normal operation, one replica at a time. */
@@ -313,6 +315,28 @@ class OrderingTest {
         primary.receive(1, fetch);
         backup.receive(0, primary.sentTo(1, TransferMessage.BatchData.class).get(0));
 
+        assertThat(backup.sentTo(0, Prepare.class)).hasSize(1);
+    }
+
+    @Test
+    void onlyTheMissingBodiesAreFetchedInPartsOfAtMostMaxBytes() {
+        ReplicaUnderTest other = new ReplicaUnderTest(2, 4, ReplicaUnderTest.OPTIONS);
+        Request[] requests = IntStream.range(0, 6)
+                .mapToObj(lane -> other.put(lane, 1, new Value("v" + lane, 50_000)))
+                .toArray(Request[]::new);
+        PrePrepare prePrepare =
+                backup.prePrepare(0, 1, ReplicaUnderTest.batch(requests).withReferences(0));
+        List.of(requests).forEach(request -> other.receive(4, request));
+        other.receive(0, prePrepare);
+        backup.receive(4, requests[1]).receive(0, prePrepare).expire(PbftTimer.OVERDUE);
+
+        other.receive(1, backup.sentTo(2, TransferMessage.FetchBatch.class).get(0));
+        List<TransferMessage.BatchData> parts = other.sentTo(1, TransferMessage.BatchData.class);
+        assertThat(parts).extracting(part -> part.sizeBytes() / 50_000).containsExactly(2, 2, 1);
+
+        backup.receive(2, parts.get(2)).receive(2, parts.get(0));
+        assertThat(backup.sentTo(0, Prepare.class)).isEmpty();
+        backup.receive(2, parts.get(1));
         assertThat(backup.sentTo(0, Prepare.class)).hasSize(1);
     }
 }

@@ -126,11 +126,15 @@ public final class ReplicaUnderTest {
     }
 
     public Request put(long timestamp, Value value) {
+        return put(0, timestamp, value);
+    }
+
+    Request put(int lane, long timestamp, Value value) {
         KeyValueOperation operation = new KeyValueOperation.Put("k", value);
-        long digest = Request.digest(client(), 0, timestamp, operation, false);
+        long digest = Request.digest(client(), lane, timestamp, operation, false);
         return new Request(
                 client(),
-                0,
+                lane,
                 timestamp,
                 operation,
                 false,

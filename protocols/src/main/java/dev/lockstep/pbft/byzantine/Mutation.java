@@ -105,7 +105,8 @@ public final class Mutation {
         } else if (original instanceof Nack nack) {
             return new Nack(nack.view(), nack.sequence() + step, nack.missing(), nack.replica(), nack.authenticator());
         } else if (original instanceof FetchBatch fetch) {
-            return new FetchBatch(fetch.sequence() + step, fetch.digest(), fetch.replica(), fetch.authenticator());
+            return new FetchBatch(
+                    fetch.sequence() + step, fetch.digest(), fetch.positions(), fetch.replica(), fetch.authenticator());
         } else if (original instanceof BatchData data) {
             Batch other = new Batch(edited(data.batch().entries()));
             return new BatchData(data.sequence(), other, data.replica(), data.authenticator());

@@ -195,7 +195,7 @@ class PbftBehavioursTest {
                 reply(0),
                 four.put(1, "a"),
                 new TransferMessage.Status(0, true, 0, 1, 1, four.key(1).codes(3)),
-                new TransferMessage.FetchBatch(1, 5, 1, four.key(1).codes(1)),
+                new TransferMessage.FetchBatch(1, 5, List.of(), 1, four.key(1).codes(1)),
                 new TransferMessage.BatchData(1, batch, 1, four.key(1).codes(1)),
                 new StateMessage.Fetch(8, part.id(), 5, 1, four.key(1).codes(1)),
                 new StateMessage.MetaData(
