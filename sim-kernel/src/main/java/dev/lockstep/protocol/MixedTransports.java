@@ -3,7 +3,7 @@ package dev.lockstep.protocol;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.Message;
 
-/** A protocol that runs on datagram links, and models its own TCP connections on top of them. */
+/** A protocol that runs on datagram links unless its scenario chooses others, and models its own TCP connections on top of them. */
 @Internal
 public interface MixedTransports {
 

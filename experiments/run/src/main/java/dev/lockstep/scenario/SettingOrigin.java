@@ -28,6 +28,10 @@ record SettingOrigin(List<String> written, List<String> assigned, List<String> d
                 outside(path, written), union(outside(path, assigned), leaves(path, value)), outside(path, dropped));
     }
 
+    SettingOrigin write(String path) {
+        return new SettingOrigin(union(written, Stream.of(path)), assigned, dropped);
+    }
+
     SettingOrigin drop(String path) {
         return new SettingOrigin(outside(path, written), outside(path, assigned), union(dropped, Stream.of(path)));
     }
