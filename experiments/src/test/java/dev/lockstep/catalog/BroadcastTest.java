@@ -48,8 +48,8 @@ class BroadcastTest {
 
     @Tag("ci")
     @ParameterizedTest
-    @CsvSource({"500ms, false", "1500ms, true"})
-    void onSlowLinksTheTreeSettlesOrANoteNamesTheTimeout(String timeout, boolean settles) {
+    @CsvSource({"500ms, false", "auto, true"})
+    void onSlowLinksTheTreeSettlesUnlessTheGraftTimeoutIsSetTooShort(String timeout, boolean settles) {
         RunResult result = Runner.run(Scenario.fromYaml("""
                 protocol: broadcast
                 nodes: 25
@@ -61,8 +61,6 @@ class BroadcastTest {
                 """.formatted(timeout)), 1);
         assertPassed(result);
         assertThat(figure(result, "relativeMessageRedundancy") < 0.05).isEqualTo(settles);
-        assertThat(RunNotes.of(result).all().stream().noneMatch(note -> note.kind() == RunNote.Kind.SPURIOUS_GRAFTS))
-                .isEqualTo(settles);
     }
 
     @ParameterizedTest

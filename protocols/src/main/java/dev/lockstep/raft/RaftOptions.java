@@ -2,11 +2,15 @@ package dev.lockstep.raft;
 
 import static dev.lockstep.protocol.OptionChecks.requireSchedulable;
 
+import dev.lockstep.node.Automatic;
+import dev.lockstep.node.AutomaticFields;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.AtEdges;
 import dev.lockstep.protocol.AtEdges.Guarantees;
+import dev.lockstep.protocol.DerivedTimeouts;
 import dev.lockstep.protocol.FailureDetection;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -27,7 +31,8 @@ import org.jspecify.annotations.Nullable;
  * @param snapshots when servers take snapshots, and how leaders send them
  * @param sessions when client sessions expire
  * @param reads how read-only operations are served
- * @param retryTimeout how long a client waits for a response before it retries. Default: 1 s
+ * @param retryTimeout how long a client waits for a response before it retries. Until it is set, it reads as 1 s,
+ *     and a run uses {@code electionTimeoutMin}, or four round trips if that is longer
  * @param searchInterval how long a client that is searching for the leader waits before it tries the next server,
  *     whether or not the previous one has responded. Default: 50 ms
  * @param giveUpAfter how long a client retries an operation before it abandons it. Default: zero, which means forever
@@ -42,6 +47,7 @@ import org.jspecify.annotations.Nullable;
  *     Default: none
  * @param quiescence whether an idle group stops its heartbeats and timers. Default: disabled
  * @param guards etcd's guards and limits. Default: none
+ * @param automatic internal: whether {@code retryTimeout} is unset
  */
 @AtEdges(Guarantees.ALL)
 public record RaftOptions(
@@ -55,7 +61,7 @@ public record RaftOptions(
         SnapshotOptions snapshots,
         SessionOptions sessions,
         ReadOptions reads,
-        Duration retryTimeout,
+        @Automatic Duration retryTimeout,
         Duration searchInterval,
         Duration giveUpAfter,
         MembershipOptions membership,
@@ -65,37 +71,45 @@ public record RaftOptions(
         RequestOptions requests,
         List<Integer> witnesses,
         QuiescenceOptions quiescence,
-        @AtEdges(Guarantees.SAFETY) GuardOptions guards)
-        implements FailureDetection.Options {
+        @AtEdges(Guarantees.SAFETY) GuardOptions guards,
+        @Internal AutomaticFields automatic)
+        implements FailureDetection.Options, DerivedTimeouts {
+
+    private static final String RETRY_TIMEOUT = "retryTimeout";
+
+    /** Twice the two round trips of a write, so that a distant client does not retry what is merely on its way. */
+    private static final int RETRY_ROUND_TRIPS = 4;
 
     /** With fewer ticks, the minimum election timeout could expire between two heartbeats. */
     private static final int MIN_ELECTION_TICKS = 3;
 
     /** The default options, which apply wherever a scenario sets no value. */
     public static final RaftOptions DEFAULTS = new RaftOptions(
-            // One to two seconds spans several intercontinental round trips (ten would take 3 s), and keeps
-            // broadcastTime << electionTimeout (§5.6) on any terrestrial network.
-            Duration.ofMillis(1000),
-            // A range as wide as the minimum timeout makes split votes rare even with 150 ms round trips (§9.3).
-            Duration.ofMillis(2000),
-            // Five heartbeats can be lost before the minimum election timeout expires.
-            Duration.ofMillis(150),
-            ElectionOptions.DEFAULTS,
-            // As in production systems: a slow disk must not delay heartbeats.
-            Persistence.BACKGROUND,
-            ReplicationOptions.DEFAULTS,
-            SnapshotOptions.DEFAULTS,
-            SessionOptions.DEFAULTS,
-            ReadOptions.DEFAULTS,
-            // Several intercontinental round trips.
-            Duration.ofMillis(1000),
-            // Short compared with an election, but long enough not to flood the servers during one.
-            Duration.ofMillis(50),
-            // If clients never give up, every operation ends with a known outcome.
-            Duration.ZERO,
-            MembershipOptions.DEFAULTS,
-            // A new cluster.
-            InitialState.NONE);
+                    // One to two seconds spans several intercontinental round trips (ten would take 3 s), and keeps
+                    // broadcastTime << electionTimeout (§5.6) on any terrestrial network.
+                    Duration.ofMillis(1000),
+                    // A range as wide as the minimum timeout makes split votes rare even with 150 ms round trips
+                    // (§9.3).
+                    Duration.ofMillis(2000),
+                    // Five heartbeats can be lost before the minimum election timeout expires.
+                    Duration.ofMillis(150),
+                    ElectionOptions.DEFAULTS,
+                    // As in production systems: a slow disk must not delay heartbeats.
+                    Persistence.BACKGROUND,
+                    ReplicationOptions.DEFAULTS,
+                    SnapshotOptions.DEFAULTS,
+                    SessionOptions.DEFAULTS,
+                    ReadOptions.DEFAULTS,
+                    // As long as the election timeout; see derivedFor.
+                    Duration.ofMillis(1000),
+                    // Short compared with an election, but long enough not to flood the servers during one.
+                    Duration.ofMillis(50),
+                    // If clients never give up, every operation ends with a known outcome.
+                    Duration.ZERO,
+                    MembershipOptions.DEFAULTS,
+                    // A new cluster.
+                    InitialState.NONE)
+            .edited(draft -> draft.automatic = AutomaticFields.of(RETRY_TIMEOUT));
 
     /**
      * Validates the options.
@@ -117,8 +131,10 @@ public record RaftOptions(
         requireAtLeast("giveUpAfter", giveUpAfter, Duration.ZERO, "zero");
         requireSchedulable("searchInterval", searchInterval, 1);
         requireSchedulable("giveUpAfter", giveUpAfter, 1);
-        sessions.validate(retryTimeout);
-        requests.validate(retryTimeout);
+        if (!automatic.contains(RETRY_TIMEOUT)) {
+            sessions.validate(retryTimeout);
+            requests.validate(retryTimeout);
+        }
         quiescence.validate(reads);
         elections.adaptive().validate(electionTimeoutMin, reads);
         if (tickTimers) {
@@ -174,7 +190,22 @@ public record RaftOptions(
                 RequestOptions.DEFAULTS,
                 List.of(),
                 QuiescenceOptions.DEFAULTS,
-                GuardOptions.NONE);
+                GuardOptions.NONE,
+                AutomaticFields.NONE);
+    }
+
+    /** A client that waited longer than the followers would add its timeout to every failover. */
+    @Internal
+    @Override
+    public RaftOptions derivedFor(Environment environment) {
+        if (!automatic.contains(RETRY_TIMEOUT)) {
+            return this;
+        }
+        Duration wanted = environment.roundTrips(RETRY_ROUND_TRIPS, electionTimeoutMin);
+        return edited(draft -> draft.retryTimeout = Collections.min(List.of(
+                wanted,
+                sessions.areTimed() ? Duration.ofNanos(Math.max(1, sessions.tickNanos())) : wanted,
+                requests.maxBackoff().isZero() ? wanted : requests.maxBackoff())));
     }
 
     @Internal
@@ -293,6 +324,7 @@ public record RaftOptions(
     public RaftOptions withClients(Duration retry, Duration search, Duration giveUp) {
         return edited(draft -> {
             draft.retryTimeout = retry;
+            draft.automatic = automatic.without(RETRY_TIMEOUT);
             draft.searchInterval = search;
             draft.giveUpAfter = giveUp;
         });
@@ -385,6 +417,7 @@ public record RaftOptions(
         private List<Integer> witnesses;
         private QuiescenceOptions quiescence;
         private GuardOptions guards;
+        private AutomaticFields automatic;
 
         Draft(RaftOptions original) {
             electionTimeoutMin = original.electionTimeoutMin;
@@ -407,6 +440,7 @@ public record RaftOptions(
             witnesses = original.witnesses;
             quiescence = original.quiescence;
             guards = original.guards;
+            automatic = original.automatic;
         }
 
         RaftOptions finished() {
@@ -430,7 +464,8 @@ public record RaftOptions(
                     requests,
                     witnesses,
                     quiescence,
-                    guards);
+                    guards,
+                    automatic);
         }
     }
 }

@@ -1,9 +1,7 @@
 package dev.lockstep.protocol;
 
-import dev.lockstep.host.CostModel;
 import dev.lockstep.node.Internal;
 import java.util.List;
-import java.util.Optional;
 
 /** A built-in protocol whose cost has been measured as a function of the cluster size. */
 @Internal
@@ -15,11 +13,6 @@ public interface SizedProtocol {
     /** Returns notes on options that are valid but do not suit this many replicas, such as a graph that does not connect them. */
     default List<String> sizeNotes(Record options, int replicas) {
         return List.of();
-    }
-
-    /** Returns a warning if this many replicas cannot recover from a fault within the timeouts of the options. */
-    default Optional<String> recoveryWarning(Record options, int replicas, CostModel costs) {
-        return Optional.empty();
     }
 
     /** Estimates the live heap that a replica adds if a partition separates it from some others for this long. */

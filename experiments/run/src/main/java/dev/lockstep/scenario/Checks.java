@@ -1,7 +1,6 @@
 package dev.lockstep.scenario;
 
 import dev.lockstep.check.Invariant;
-import dev.lockstep.data.Automatic;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.Quantities;
 import dev.lockstep.data.RecordCopy;
@@ -9,6 +8,7 @@ import dev.lockstep.data.StatedFields;
 import dev.lockstep.data.UnsetFields;
 import dev.lockstep.data.UserClasses;
 import dev.lockstep.host.NodeFailures;
+import dev.lockstep.node.Automatic;
 import dev.lockstep.node.Internal;
 import java.time.Duration;
 import java.util.ArrayList;

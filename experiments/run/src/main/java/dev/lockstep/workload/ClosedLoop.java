@@ -1,9 +1,9 @@
 package dev.lockstep.workload;
 
-import dev.lockstep.data.Automatic;
 import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.data.Quantities;
 import dev.lockstep.data.UnsetFields;
+import dev.lockstep.node.Automatic;
 import dev.lockstep.node.Internal;
 import java.time.Duration;
 import java.util.List;

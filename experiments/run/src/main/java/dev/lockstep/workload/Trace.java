@@ -1,11 +1,11 @@
 package dev.lockstep.workload;
 
-import dev.lockstep.data.Automatic;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.NamedText;
 import dev.lockstep.data.Quantities;
 import dev.lockstep.data.TextFiles;
 import dev.lockstep.data.UnsetFields;
+import dev.lockstep.node.Automatic;
 import dev.lockstep.node.Internal;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -6,6 +6,7 @@ import dev.lockstep.coverage.CoverageSummary.Items;
 import dev.lockstep.coverage.CoverageSummary.LeaderChanges;
 import dev.lockstep.data.ClassPathEntries;
 import dev.lockstep.data.DurationText;
+import dev.lockstep.data.UnsetFields;
 import dev.lockstep.fault.FaultType;
 import dev.lockstep.node.ContentHash;
 import dev.lockstep.node.RecordClass;
@@ -117,7 +118,7 @@ public final class RunCoverage {
             } else if (type == boolean.class || type == Boolean.class) {
                 addChoice(path, "true", Boolean.TRUE.equals(value));
                 addChoice(path, "false", Boolean.FALSE.equals(value));
-            } else {
+            } else if (!UnsetFields.isTracker(component)) {
                 addOther(path, component, value);
             }
         }

@@ -16,7 +16,7 @@ final class RecordEdit {
     /** Returns the components that users can set. */
     static Stream<RecordComponent> fields(Record owner) {
         return RecordClass.of(owner.getClass()).components().stream()
-                .filter(component -> component.getType() != UnsetFields.class);
+                .filter(component -> !UnsetFields.isTracker(component));
     }
 
     /**

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.lockstep.node.AutomaticFields;
 import dev.lockstep.node.RecordClass;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -40,7 +41,7 @@ final class RecordType {
         this.type = type;
         this.recordClass = RecordClass.of(type);
         List<RecordComponent> all = recordClass.components();
-        boolean tracksFields = !all.isEmpty() && all.get(all.size() - 1).getType() == UnsetFields.class;
+        boolean tracksFields = !all.isEmpty() && UnsetFields.isTracker(all.get(all.size() - 1));
         this.components = tracksFields ? all.subList(0, all.size() - 1) : all;
         this.unset = tracksFields ? all.get(components.size()) : null;
         this.names = components.stream().map(LockstepMapper::fieldName).toList();
@@ -87,9 +88,13 @@ final class RecordType {
 
     /** Returns the unset fields of a record, which are empty if it is null or does not track them. */
     UnsetFields unset(@Nullable Object owner) {
-        return unset == null || owner == null
-                ? UnsetFields.NONE
-                : (UnsetFields) Objects.requireNonNull(RecordClass.value(owner, unset));
+        if (unset == null || owner == null) {
+            return UnsetFields.NONE;
+        }
+        Object tracker = Objects.requireNonNull(RecordClass.value(owner, unset));
+        return tracker instanceof AutomaticFields automatic
+                ? UnsetFields.automatic(automatic.names().toArray(String[]::new))
+                : (UnsetFields) tracker;
     }
 
     Object create(List<@Nullable Object> values) throws InvocationTargetException {
@@ -101,7 +106,9 @@ final class RecordType {
         Object[] arguments =
                 Arrays.copyOf(values.toArray(), recordClass.components().size());
         if (unset != null) {
-            arguments[values.size()] = unsetFields;
+            arguments[values.size()] = unset.getType() == AutomaticFields.class
+                    ? new AutomaticFields(List.copyOf(unsetFields.automaticNames()))
+                    : unsetFields;
         }
         return recordClass.create(arguments);
     }

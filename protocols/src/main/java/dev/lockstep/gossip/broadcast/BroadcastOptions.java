@@ -6,10 +6,13 @@ import static dev.lockstep.protocol.OptionChecks.requirePositive;
 import dev.lockstep.gossip.Adjacency;
 import dev.lockstep.gossip.Generations;
 import dev.lockstep.gossip.OverlayGraph;
+import dev.lockstep.node.Automatic;
+import dev.lockstep.node.AutomaticFields;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.AtEdges;
 import dev.lockstep.protocol.AtEdges.Guarantees;
 import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.DerivedTimeouts;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -25,10 +28,12 @@ import org.jspecify.annotations.Nullable;
  *     its active view; positive
  * @param patience the failure detection timeout, in keep-alive intervals without a message from the neighbour; at least
  *     2
- * @param graftTimeout with {@code TREE}, how long a node waits for an announced message before it requests it; positive
+ * @param graftTimeout with {@code TREE}, how long a node waits for an announced message before it requests it; positive.
+ *     Until it is set, it reads as 500 ms, and a run lengthens that on slow links
  * @param joinWindow the interval over which the nodes' initial joins are staggered, in id order; not negative
  * @param retryTimeout how long a client waits for an acknowledgment before it publishes to another node; positive
  * @param graph fixed neighbours that replace HyParView, with its joins, keep-alives and shuffles; null for HyParView
+ * @param automatic internal: whether {@code graftTimeout} is unset
  */
 @AtEdges(Guarantees.ALL)
 public record BroadcastOptions(
@@ -37,10 +42,15 @@ public record BroadcastOptions(
         Views views,
         Duration keepAlive,
         int patience,
-        Duration graftTimeout,
+        @Automatic Duration graftTimeout,
         Duration joinWindow,
         Duration retryTimeout,
-        @Nullable OverlayGraph graph) {
+        @Nullable OverlayGraph graph,
+        @Internal AutomaticFields automatic)
+        implements DerivedTimeouts {
+
+    private static final String GRAFT_TIMEOUT = "graftTimeout";
+    private static final Duration MIN_GRAFT_TIMEOUT = Duration.ofMillis(500);
 
     /** The default options: Plumtree over {@link Views#DEFAULTS}, with one keep-alive per second. */
     public static final BroadcastOptions DEFAULTS = new BroadcastOptions(
@@ -50,10 +60,11 @@ public record BroadcastOptions(
             Views.DEFAULTS,
             Duration.ofSeconds(1),
             3,
-            // several round trips
-            Duration.ofMillis(500),
+            MIN_GRAFT_TIMEOUT,
             Duration.ofSeconds(5),
-            Duration.ofSeconds(1));
+            Duration.ofSeconds(1),
+            null,
+            AutomaticFields.of(GRAFT_TIMEOUT));
 
     /**
      * Validates each option on its own.
@@ -82,19 +93,63 @@ public record BroadcastOptions(
             Duration graftTimeout,
             Duration joinWindow,
             Duration retryTimeout) {
-        this(dissemination, fanOut, views, keepAlive, patience, graftTimeout, joinWindow, retryTimeout, null);
+        this(
+                dissemination,
+                fanOut,
+                views,
+                keepAlive,
+                patience,
+                graftTimeout,
+                joinWindow,
+                retryTimeout,
+                null,
+                AutomaticFields.NONE);
+    }
+
+    /**
+     * An announcement can overtake a message by the tree's longest path, up to the root and down again. That is a round trip for
+     * each of about log2(n) levels. A shorter timeout grafts links to an intact tree, which then never settles.
+     */
+    @Internal
+    @Override
+    public BroadcastOptions derivedFor(Environment environment) {
+        if (!automatic.contains(GRAFT_TIMEOUT)) {
+            return this;
+        }
+        double levels = StrictMath.log(environment.replicas()) / StrictMath.log(2);
+        Duration timeout = environment.roundTrips(levels, MIN_GRAFT_TIMEOUT);
+        return new BroadcastOptions(
+                dissemination, fanOut, views, keepAlive, patience, timeout, joinWindow, retryTimeout, graph, automatic);
     }
 
     /** Returns a copy with a fixed overlay. */
     public BroadcastOptions withGraph(OverlayGraph newGraph) {
         return new BroadcastOptions(
-                dissemination, fanOut, views, keepAlive, patience, graftTimeout, joinWindow, retryTimeout, newGraph);
+                dissemination,
+                fanOut,
+                views,
+                keepAlive,
+                patience,
+                graftTimeout,
+                joinWindow,
+                retryTimeout,
+                newGraph,
+                automatic);
     }
 
     /** Returns a copy with the given dissemination strategy. */
     public BroadcastOptions withDissemination(Dissemination newDissemination) {
         return new BroadcastOptions(
-                newDissemination, fanOut, views, keepAlive, patience, graftTimeout, joinWindow, retryTimeout, graph);
+                newDissemination,
+                fanOut,
+                views,
+                keepAlive,
+                patience,
+                graftTimeout,
+                joinWindow,
+                retryTimeout,
+                graph,
+                automatic);
     }
 
     /** Validates the options against each other. Any cluster size is allowed, including a single node. */

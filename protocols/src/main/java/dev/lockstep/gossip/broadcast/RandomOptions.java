@@ -1,5 +1,6 @@
 package dev.lockstep.gossip.broadcast;
 
+import dev.lockstep.node.AutomaticFields;
 import dev.lockstep.protocol.KeyedDraw;
 import java.time.Duration;
 import java.util.List;
@@ -24,7 +25,8 @@ final class RandomOptions {
                 rarelyHalved("graft", base.graftTimeout(), draw),
                 draw.mostly("join window", base.joinWindow(), List.of(Duration.ZERO, base.keepAlive())),
                 rarelyHalved("retry", base.retryTimeout(), draw),
-                base.graph());
+                base.graph(),
+                AutomaticFields.NONE);
     }
 
     private static BroadcastOptions.Views views(BroadcastOptions.Views base, KeyedDraw draw) {

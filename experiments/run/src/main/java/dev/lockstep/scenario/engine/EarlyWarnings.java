@@ -1,9 +1,7 @@
 package dev.lockstep.scenario.engine;
 
 import dev.lockstep.node.Internal;
-import dev.lockstep.protocol.SizedProtocol;
 import dev.lockstep.scenario.DefaultDuration;
-import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.ReplicaSettings;
 import dev.lockstep.scenario.Scenario;
 import java.util.List;
@@ -16,7 +14,6 @@ public final class EarlyWarnings {
 
     private static final List<Function<Scenario, Optional<String>>> KINDS = List.of(
             scenario -> new ClusterMemory(scenario).warning(),
-            EarlyWarnings::ofRecovery,
             EarlyWarnings::ofPreload,
             DefaultDuration::simulationWarning);
 
@@ -34,12 +31,6 @@ public final class EarlyWarnings {
                         && !ReplicaSettings.memoryLimits(scenario).isEmpty()
                 ? Optional.of("preloaded records count against memory.limit only once they are written:"
                         + " subtract their size from the limit")
-                : Optional.empty();
-    }
-
-    private static Optional<String> ofRecovery(Scenario scenario) {
-        return scenario.hasFaults() && Protocols.named(scenario.protocol()) instanceof SizedProtocol sized
-                ? sized.recoveryWarning(scenario.options(), scenario.nodes() / scenario.groups(), scenario.costs())
                 : Optional.empty();
     }
 }

@@ -184,7 +184,7 @@ public final class FieldHints {
                             prefix + CaseFormat.UPPER_CAMEL.to(CaseFormat.LOWER_CAMEL, kind.getSimpleName()), kind));
         } else if (type.isRecord()) {
             RecordClass.of(type).components().stream()
-                    .filter(part -> part.getType() != UnsetFields.class)
+                    .filter(part -> !UnsetFields.isTracker(part))
                     .forEach(part -> add(prefix + part.getName(), part.getType()));
         }
         above.remove(type);

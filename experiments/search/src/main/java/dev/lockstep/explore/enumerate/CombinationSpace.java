@@ -2,6 +2,7 @@ package dev.lockstep.explore.enumerate;
 
 import com.google.common.base.CaseFormat;
 import dev.lockstep.data.DurationText;
+import dev.lockstep.data.UnsetFields;
 import dev.lockstep.explore.generate.ClusterGenerator;
 import dev.lockstep.explore.generate.FaultVariant;
 import dev.lockstep.explore.generate.ShortRun.Setting;
@@ -130,8 +131,8 @@ final class CombinationSpace {
 
     private static void options(String path, @Nullable Object value, BiConsumer<String, Object> sink) {
         if (value instanceof Record group) {
-            RecordClass.of(group.getClass())
-                    .components()
+            RecordClass.of(group.getClass()).components().stream()
+                    .filter(part -> !UnsetFields.isTracker(part))
                     .forEach(part -> options(path + "." + part.getName(), RecordClass.value(group, part), sink));
         } else if (value instanceof Collection<?> items) {
             sink.accept(path, items.isEmpty() ? "[]" : "[...]");

@@ -31,7 +31,7 @@ final class OptionGenerator {
                     return options;
                 }
             } catch (IllegalArgumentException conflictsWithUserOptions) {
-                if (base.options().equals(base.protocol().defaultOptions())) {
+                if (isDefault(base)) {
                     throw conflictsWithUserOptions;
                 }
             }
@@ -39,6 +39,12 @@ final class OptionGenerator {
             next = draw.isBroad() ? next.broad() : next;
         }
         return base.options();
+    }
+
+    /** Compares the options as they are written, because derived timeouts differ between networks. */
+    private static boolean isDefault(Deployment<?> base) {
+        LockstepMapper json = LockstepMapper.json();
+        return json.toTree(base.options()).equals(json.toTree(base.protocol().defaultOptions()));
     }
 
     /**

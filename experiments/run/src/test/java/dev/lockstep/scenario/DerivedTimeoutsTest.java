@@ -1,0 +1,120 @@
+package dev.lockstep.scenario;
+
+import static dev.lockstep.scenario.Verdicts.assertPassed;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.raft.RaftOptions;
+import dev.lockstep.scenario.faults.ProtocolTimeouts;
+import java.time.Duration;
+import java.util.Objects;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class DerivedTimeoutsTest {
+    private static final String FAST = "electionTimeoutMin: 150ms, electionTimeoutMax: 300ms, heartbeatInterval: 50ms";
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "raft | retryTimeout | 1000",
+                "raft, options: {" + FAST + "} | retryTimeout | 150",
+                "raft, groups: 2, options: {" + FAST + "} | retryTimeout | 150",
+                "raft, options: {" + FAST + ", retryTimeout: 1s} | retryTimeout | 1000",
+                "raft, network: {roundTrip: 600ms} | retryTimeout | 2400",
+                "raft, network: {roundTrip: 600ms}, options: {requests: {maxBackoff: 2s}} | retryTimeout | 2000",
+                "pbft | viewChangeTimeout | 1000",
+                "pbft | statusInterval | 500",
+                "pbft, network: {roundTrip: 600ms} | viewChangeTimeout | 4800",
+                "pbft, network: {roundTrip: 600ms, ordering: DATAGRAM} | statusInterval | 9600",
+                "pbft, network: {roundTrip: 600ms, ordering: DATAGRAM} | clients.retryTimeout | 19200",
+                "pbft, network: {roundTrip: 600ms}, options: {viewChangeTimeout: 1s} | viewChangeTimeout | 1000",
+                "pbft, options: {viewChangeTimeout: 200ms} | clients.retryTimeout | 200",
+                "pbft, options: {viewChangeTimeout: 20s} | clients.retryTimeout | 1000",
+                "broadcast | graftTimeout | 500",
+                "broadcast, nodes: 32, network: {roundTrip: 200ms} | graftTimeout | 1000"
+            })
+    void anUnsetTimeoutFollowsTheProtocolAndTheNetwork(String fields, String option, long millis) {
+        Scenario scenario = Scenario.fromYaml("{protocol: " + fields + "}");
+
+        assertThat(ProtocolTimeouts.durations(scenario.deployment().options()))
+                .containsEntry(option, Duration.ofMillis(millis));
+        assertThat(Scenario.fromYaml(scenario.toYaml()).deployment().options())
+                .isEqualTo(scenario.deployment().options());
+    }
+
+    @Test
+    void javaSetsATimeoutEvenToTheValueThatItReadsAsAndAutoUnsetsIt() {
+        RaftOptions fast = RaftOptions.DEFAULTS.withTimeouts(
+                Duration.ofMillis(150), Duration.ofMillis(300), Duration.ofMillis(50));
+        RaftOptions stated = fast.withClients(fast.retryTimeout(), fast.searchInterval(), fast.giveUpAfter());
+
+        assertThat(retryTimeout(Scenario.builder("raft").options(fast))).hasMillis(150);
+        assertThat(retryTimeout(Scenario.builder("raft").options(stated))).hasSeconds(1);
+        assertThat(retryTimeout(Scenario.builder("raft").options(stated).set("options.retryTimeout", "auto")))
+                .hasMillis(150);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "raft, options: {" + FAST + "} | 0.4",
+                "pbft | 1.1",
+                "pbft, options: {viewChangeTimeout: 200ms} | 0.3"
+            })
+    void aFailoverTakesAboutTheProtocolsOwnTimeout(String system, double seconds) {
+        RunResult result = run("protocol: " + system
+                + ", workload: {rate: 100}, faults: [crash: {node: leader, at: 2s}], duration: 4s");
+
+        assertThat(result.wholeRunLatency().maxMillis()).isBetween(100.0, 1000 * seconds);
+    }
+
+    @Test
+    void aDistantClientOfAFastClusterSendsEachRequestOnce() {
+        RunResult result = run("protocol: raft, options: {" + FAST + "}, duration: 10s,"
+                + " network: {topology: {mesh: {delay: 1ms, clientDelay: 150ms}}},"
+                + " workload: {openLoop: {start: 3s, rate: 100, operations: {readShare: 0}}}");
+
+        assertThat(Objects.requireNonNull(result.messages().get("ClientRequest"))
+                        .messages())
+                .isLessThan(result.operations().invoked() + 100);
+    }
+
+    @Tag("ci")
+    @ParameterizedTest
+    @CsvSource({"2s, true", "auto, false"})
+    void theViewChangeTimeoutCoversTheAcknowledgmentsOfALargeCluster(String timeout, boolean fails) {
+        RunResult result = Runner.run(Scenario.fromYaml("""
+                {protocol: pbft, nodes: 20, clients: 2, duration: 30s, costs: {receiveMessage: 10ms}, checks: {watchdog: null},
+                 workload: {openLoop: {rate: 0.2}}, faults: [crash: {node: 0, at: 500ms}],
+                 options: {viewChangeTimeout: %s, statusInterval: %s}}""".formatted(timeout, timeout)), 1);
+
+        assertThat(metric(result, "highestView") != 1).isEqualTo(fails);
+    }
+
+    @Test
+    void lostDatagramsOnASatelliteLinkCauseNoViewChange() {
+        RunResult result = run("protocol: pbft, nodes: 4, workload: {rate: 10}, duration: 60s,"
+                + " network: {ordering: DATAGRAM, loss: 0.01, roundTrip: 600ms}");
+
+        assertThat(metric(result, "highestView")).isZero();
+        assertThat(result.wholeRunLatency().p50Millis()).isLessThan(2000);
+    }
+
+    private static Duration retryTimeout(ScenarioBuilder scenario) {
+        return ((RaftOptions) scenario.build().deployment().options()).retryTimeout();
+    }
+
+    private static RunResult run(String fields) {
+        RunResult result = Runner.run(Scenario.fromYaml("{" + fields + "}"), 1);
+        assertPassed(result);
+        return result;
+    }
+
+    private static double metric(RunResult result, String name) {
+        return Objects.requireNonNull(result.measures().get(name)).doubleValue();
+    }
+}
