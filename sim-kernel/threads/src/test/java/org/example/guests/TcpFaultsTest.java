@@ -9,6 +9,7 @@ import dev.lockstep.host.Network;
 import dev.lockstep.host.Transmission;
 import dev.lockstep.kernel.Simulation;
 import dev.lockstep.node.CongestionControl;
+import dev.lockstep.node.CongestionSettings;
 import dev.lockstep.random.Draws;
 import dev.lockstep.threads.GuestProgram;
 import java.io.IOException;
@@ -185,8 +186,8 @@ class TcpFaultsTest {
             }
 
             @Override
-            public CongestionControl congestionControl() {
-                return CongestionControl.CUBIC;
+            public CongestionSettings congestion() {
+                return new CongestionSettings(CongestionControl.CUBIC, Long.MAX_VALUE, false);
             }
         };
     }
