@@ -11,12 +11,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class DownstreamQueues {
 
-    private final @Nullable RegionLinks regionLinks;
-    private final @Nullable NicQueues nics;
-    private final long headerBytes;
+    /** The number of {@linkplain #link links} on a path. */
+    static final int LINKS = 2;
 
-    /** The inbound side of each NIC; empty if it is unlimited. */
-    private final SharedLink[] inbound;
+    private final @Nullable RegionLinks regionLinks;
+    private final @Nullable Nics nics;
+    private final long headerBytes;
 
     private final long[] receivedNanos;
     private @Nullable PendingWork pending;
@@ -26,15 +26,11 @@ final class DownstreamQueues {
      *
      * @param nics the NICs, or null if they do not limit what arrives
      */
-    DownstreamQueues(@Nullable RegionLinks regionLinks, @Nullable NicQueues nics, Bandwidth nic, Cluster cluster) {
+    DownstreamQueues(@Nullable RegionLinks regionLinks, @Nullable Nics nics, Bandwidth nic, Cluster cluster) {
         this.regionLinks = regionLinks;
         this.nics = nics;
         this.headerBytes = nic.header().bytes();
-        this.inbound = new SharedLink[nics == null ? 0 : cluster.machines() + cluster.clients()];
         this.receivedNanos = new long[nics == null ? 0 : cluster.size()];
-        for (int i = 0; i < inbound.length; i++) {
-            inbound[i] = new SharedLink(nic.rate(), nic.queue());
-        }
     }
 
     PendingWork follow() {
@@ -44,18 +40,19 @@ final class DownstreamQueues {
         return pending;
     }
 
-    long headerBytes() {
-        return headerBytes;
-    }
-
     /** Returns the inbound side of a node's NIC, or null if it is unlimited. */
     @Nullable
     SharedLink inboundOf(int node) {
-        return nics == null ? null : inbound[nics.nicOf(node)];
+        return nics == null ? null : nics.inboundOf(node);
     }
 
+    /** Returns a link of a path, counted against the direction of travel, or null if it is unlimited. */
     @Nullable
-    SharedLink regionLink(int from, int to) {
+    SharedLink link(int index, int from, int to) {
+        return index == 0 ? inboundOf(to) : regionLink(from, to);
+    }
+
+    private @Nullable SharedLink regionLink(int from, int to) {
         return regionLinks == null ? null : regionLinks.between(from, to);
     }
 
@@ -82,10 +79,18 @@ final class DownstreamQueues {
                 flight.drop(DropReason.QUEUE_FULL);
                 return;
             }
+            countAtGate(flight, link, nanos);
             flight.delay(endNanos - flight.sentNanos());
         }
         if (nic != null) {
             receive(flight, nic, nicNanos, isDatagram);
+        }
+    }
+
+    /** The gate has counted the first transmissions of streams when it admitted them. */
+    private static void countAtGate(Flight flight, SharedLink link, long nanos) {
+        if (flight.transport() == LinkTransport.DATAGRAM || flight.isRetransmission()) {
+            link.gate().accept(flight.sentNanos(), nanos);
         }
     }
 
@@ -96,6 +101,7 @@ final class DownstreamQueues {
             flight.drop(DropReason.QUEUE_FULL);
             return;
         }
+        countAtGate(flight, nic, nanos);
         flight.delay(endNanos - flight.arrivalNanos());
         receivedNanos[flight.to()] += nanos;
         if (isDatagram && flight.duplicated()) {

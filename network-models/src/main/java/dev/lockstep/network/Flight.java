@@ -69,11 +69,15 @@ final class Flight {
         this.transport = transport;
     }
 
+    boolean isRetransmission() {
+        return attempt > 0;
+    }
+
     int sizeBytes() {
         return transmission.sizeBytes();
     }
 
-    /** Returns the size with one header per message, so that packets add up to what the sender's NIC has counted. */
+    /** Returns the size with one header per message, however many packets it has. */
     long wireBytes(long headerBytes) {
         return sizeBytes()
                 + headerBytes * (transmission instanceof WindowedStream.Packet packet ? packet.completedMessages() : 1);

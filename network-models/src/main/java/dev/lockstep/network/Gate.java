@@ -1,5 +1,6 @@
 package dev.lockstep.network;
 
+import dev.lockstep.host.Postponed;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
@@ -7,12 +8,12 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 
 /**
- * Admits streams to one queue of the network while its backlog is within the limit. Waiting streams get equal byte rates, by
+ * Admits streams to one of the {@link DownstreamQueues} while its backlog is within the limit. Waiting streams get equal byte rates, by
  * self-clocked fair queueing (Golestani, 1994), so a heartbeat does not wait for the bulk transfers of other streams.
  */
 final class Gate {
 
-    private record Turn(long finishBytes, long number, Backpressure.Stream stream) {}
+    private record Turn(long finishBytes, long number, Shaper.Flow flow, Postponed message) {}
 
     private static final Comparator<Turn> ORDER =
             Comparator.comparingLong(Turn::finishBytes).thenComparingLong(Turn::number);
@@ -43,9 +44,9 @@ final class Gate {
         return hasRoom(nowNanos) && waiting.isEmpty();
     }
 
-    /** Resumes a stream when it is its turn and the queue has room. */
-    void await(Backpressure.Stream stream, long bytes, long nowNanos) {
-        Turn turn = new Turn(servedBytes + bytes, turns++, stream);
+    /** Resumes a flow when it is its turn and the queue has room. */
+    void await(Shaper.Flow flow, Postponed message, long bytes, long nowNanos) {
+        Turn turn = new Turn(servedBytes + bytes, turns++, flow, message);
         boolean isLast = waiting.isEmpty() || waiting.getLast().finishBytes <= turn.finishBytes;
         (isLast ? waiting : overtaking).add(turn);
         schedule(nowNanos);
@@ -65,7 +66,7 @@ final class Gate {
         if (!isScheduled && !waiting.isEmpty()) {
             isScheduled = true;
             long atNanos = Math.max(nowNanos, idleAtNanos - queueNanos);
-            queueOfNext().element().stream.act(atNanos, () -> admit(atNanos));
+            queueOfNext().element().message.act(atNanos, () -> admit(atNanos));
         }
     }
 
@@ -73,7 +74,7 @@ final class Gate {
         while (hasRoom(nowNanos) && !waiting.isEmpty()) {
             Turn turn = queueOfNext().remove();
             servedBytes = turn.finishBytes;
-            turn.stream.resume(nowNanos);
+            turn.flow.resume(nowNanos);
         }
         isScheduled = false;
         schedule(nowNanos);

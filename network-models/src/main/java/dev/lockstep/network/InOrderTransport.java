@@ -29,8 +29,8 @@ import java.util.function.BiConsumer;
  * receive them is gone.
  *
  * <p>Simplifications: acknowledgements are never lost and take the mean delay; each message is one segment; there are
- * no spurious retransmissions; there is no handshake, send buffer limit or tail loss probe; and
- * retransmissions bypass the sender's NIC queue. {@link WindowedTransport} adds packets and congestion control.
+ * no spurious retransmissions; there is no handshake, send buffer limit or tail loss probe; and the
+ * one message that a timeout retransmits bypasses the sender's NIC. {@link WindowedTransport} adds packets and congestion control.
  */
 final class InOrderTransport implements Transport {
 
@@ -78,10 +78,6 @@ final class InOrderTransport implements Transport {
         return flight.arrives()
                 ? lastArrival.advance(flight.from(), flight.to(), flight.arrivalNanos())
                 : PairTable.HELD;
-    }
-
-    RateLimits limits() {
-        return pipeline.limits();
     }
 
     /** Takes over a message that {@link #pass} has held. */

@@ -33,14 +33,29 @@ final class LinkPipeline {
                         || stage instanceof ModelStage);
     }
 
-    /** Returns whether consecutive packets of a stream share their outcome, so that they can pass as one. */
+    /** Returns whether consecutive packets of a stream share their outcome, so that they can pass as one burst. */
     boolean isClean(int from, int to) {
-        return !losesPackets && limits.isEmpty() && !degradations.losesPackets(from, to);
+        return !losesPackets && !degradations.losesPackets(from, to);
     }
 
-    /** Returns the limits by which a sender must pace the data that it has held back. */
+    /** Returns the size of a stream's turn at the lowest rate on a path. A longer burst would delay other streams and its own acknowledgements. */
+    long turnBytes(int from, int to, long nowNanos) {
+        RateLimit limit = limits.slowest(from, to, LinkTransport.STREAM, nowNanos);
+        double nanosPerByte = limit == null ? 0 : limit.nanosPerByte;
+        for (int i = 0; queues != null && i < DownstreamQueues.LINKS; i++) {
+            SharedLink link = queues.link(i, from, to);
+            nanosPerByte = Math.max(nanosPerByte, link == null ? 0 : link.nanosPerByte);
+        }
+        return RateLimit.turnBytes(nanosPerByte);
+    }
+
     RateLimits limits() {
         return limits;
+    }
+
+    @Nullable
+    DownstreamQueues queues() {
+        return queues;
     }
 
     /** Passes a message of a stream through the stages until one drops it. */

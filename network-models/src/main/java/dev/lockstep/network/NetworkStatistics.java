@@ -22,7 +22,7 @@ public final class NetworkStatistics {
     private static final double[] UNLIMITED = {};
 
     private final int firstClient;
-    private final @Nullable NicQueues nics;
+    private final @Nullable Nics nics;
     private final @Nullable RegionLinks regionLinks;
     private final @Nullable DownstreamQueues downstream;
     private final @Nullable WindowWaits windows;
@@ -31,7 +31,7 @@ public final class NetworkStatistics {
 
     NetworkStatistics(
             Cluster cluster,
-            @Nullable NicQueues nics,
+            @Nullable Nics nics,
             @Nullable RegionLinks regionLinks,
             @Nullable DownstreamQueues downstream,
             @Nullable WindowWaits windows) {
@@ -49,7 +49,7 @@ public final class NetworkStatistics {
 
     /** Like {@link ModeledNetwork#cardNanos}, but includes the messages of all nodes that share the node's NIC. */
     public double sharedNicNanos(int node) {
-        return nics == null ? 0 : nics.busyNanos(nics.nicOf(node));
+        return nics == null ? 0 : (double) nics.outboundOf(node).busyNanos();
     }
 
     /** Returns a node's part of the busy time of its NIC, in the direction in which that NIC was busier. */
@@ -83,7 +83,7 @@ public final class NetworkStatistics {
     /** Returns the number of messages that the queues of {@link #queueWorkNanos} have dropped because they were full. */
     public long queueOverflows(int node) {
         SharedLink inbound = downstream == null ? null : downstream.inboundOf(node);
-        return (nics == null ? 0 : nics.overflows(node))
+        return (nics == null ? 0 : nics.outboundOf(node).overflows())
                 + (inbound == null ? 0 : inbound.overflows())
                 + (regionLinks == null
                         ? 0
@@ -144,7 +144,7 @@ public final class NetworkStatistics {
 
     /** Returns the same for the outbound side. */
     public double sentNanos(int node) {
-        return nics == null ? 0 : nics.sentNanos(node);
+        return nics == null ? 0 : (double) nics.sentNanos(node);
     }
 
     LaneCounters newLane() {

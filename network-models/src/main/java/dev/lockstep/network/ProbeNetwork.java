@@ -21,14 +21,14 @@ public final class ProbeNetwork {
     private static final int SIZE_BYTES = 24;
     private static final long PURPOSE = 0x70726f6265L;
 
-    private final @Nullable NicQueues nics;
+    private final @Nullable Nics nics;
     private final LinkPipeline pipeline;
     private final long seed;
     private final List<ActiveRule> rules = new ArrayList<>();
     private final Probe probe = new Probe();
     private final Flight flight = new Flight(probe);
 
-    ProbeNetwork(@Nullable NicQueues nics, LinkPipeline pipeline, long seed) {
+    ProbeNetwork(@Nullable Nics nics, LinkPipeline pipeline, long seed) {
         this.nics = nics;
         this.pipeline = pipeline;
         this.seed = Mix.mix(seed, PURPOSE);
@@ -70,7 +70,7 @@ public final class ProbeNetwork {
         probe.key = Mix.key(seed, from, to, nowNanos, 0);
         flight.begin(probe);
         if (nics != null) {
-            nics.passDatagram(flight);
+            nics.passProbe(flight);
         }
         if (flight.dropped() == null) {
             pipeline.passDatagram(flight);

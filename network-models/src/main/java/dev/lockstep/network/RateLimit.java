@@ -1,84 +1,93 @@
 package dev.lockstep.network;
 
-import dev.lockstep.protocol.Cluster;
+import dev.lockstep.data.BitRate;
 
-/** One active bandwidth limit. Each NIC has its own state, which only the lane of its nodes uses. */
+/**
+ * The outbound side of one NIC at one rate: its own, or that of a bandwidth fault. It serves reservations in FIFO order, and
+ * each {@link Pacer} reserves one turn at a time. Only the lane of the NIC's nodes uses it.
+ */
 final class RateLimit {
 
-    private static final long FRAME_BYTES = 1_514;
+    /** At high rates, a turn has several frames, as with Linux's segmentation offload. This bounds the number of events. */
+    static final long TURN_NANOS = 1_000_000;
 
-    /** At high rates, a turn has several frames, which bounds the number of events. */
-    private static final long TURN_NANOS = 1_000_000;
+    static final long FRAME_BYTES = 1_514;
 
-    /** The default limit of netem. */
-    private static final int MAX_DATAGRAMS = 1_000;
-
-    private final ActiveRule activation;
-    private final double nanosPerByte;
+    final double nanosPerByte;
     private final long queueBytes;
-    private final long[] busySinceNanos;
-    private final long[] freeAtNanos;
-    private final int[] datagrams;
-    private final long[] datagramBytes;
-    private long endNanos;
+    private final int maxDatagrams;
+    private long busySinceNanos;
+    private long freeAtNanos;
+    private long busyNanos;
+    private long overflows;
 
-    RateLimit(LinkRule.Limit rule, ActiveRule activation, Cluster cluster, long queueBytes) {
-        int nics = cluster.machines() + cluster.clients();
-        this.activation = activation;
-        this.nanosPerByte = 8e9 / rule.rate().bitsPerSecond();
+    /** The datagrams that wait for a turn. */
+    private int datagrams;
+
+    private long datagramBytes;
+
+    /** When the datagrams that have their turn would be through if no stream competed. Streams take no room from them. */
+    private long datagramsEndNanos;
+
+    RateLimit(BitRate rate, long queueBytes, int maxDatagrams) {
+        this.nanosPerByte = 8e9 / rate.bitsPerSecond();
         this.queueBytes = queueBytes;
-        this.busySinceNanos = new long[nics];
-        this.freeAtNanos = new long[nics];
-        this.datagrams = new int[nics];
-        this.datagramBytes = new long[nics];
-        this.endNanos = rule.endNanos();
+        this.maxDatagrams = maxDatagrams;
     }
 
-    long endNanos() {
-        return endNanos;
-    }
-
-    void end() {
-        endNanos = Long.MIN_VALUE;
-    }
-
-    boolean isSlowerThan(RateLimit other) {
-        return nanosPerByte > other.nanosPerByte;
-    }
-
-    /** Returns the most that a flow may reserve before the others have their turns. */
-    long turnBytes() {
+    /** Returns the most that a flow may reserve at a rate before the others have their turns. */
+    static long turnBytes(double nanosPerByte) {
         return Math.max(FRAME_BYTES, (long) (TURN_NANOS / nanosPerByte));
     }
 
+    long transmissionNanos(long bytes) {
+        return (long) Math.ceil(bytes * nanosPerByte);
+    }
+
     /** Reserves the next turn, and returns when it ends. */
-    long reserve(int nic, long bytes, long nowNanos) {
-        activation.markApplied();
-        if (freeAtNanos[nic] < nowNanos) {
-            freeAtNanos[nic] = nowNanos;
-            busySinceNanos[nic] = nowNanos;
+    long reserve(long bytes, long nowNanos) {
+        if (freeAtNanos < nowNanos) {
+            freeAtNanos = nowNanos;
+            busySinceNanos = nowNanos;
         }
-        freeAtNanos[nic] += (long) Math.ceil(bytes * nanosPerByte);
-        return freeAtNanos[nic];
+        long nanos = transmissionNanos(bytes);
+        busyNanos += nanos;
+        freeAtNanos += nanos;
+        return freeAtNanos;
     }
 
     /** Returns the length of the latest busy period, including the reserved turns. */
-    long busyPeriodNanos(int nic) {
-        return freeAtNanos[nic] - busySinceNanos[nic];
+    long busyPeriodNanos() {
+        return freeAtNanos - busySinceNanos;
+    }
+
+    /** Returns the total time that has been reserved. */
+    long busyNanos() {
+        return busyNanos;
+    }
+
+    /** Returns the number of datagrams that found the queue full. */
+    long overflows() {
+        return overflows;
     }
 
     /** Takes room for a datagram, and returns whether there was any. An empty queue accepts any size. */
-    boolean enqueueDatagram(int nic, long bytes) {
-        if (datagrams[nic] == MAX_DATAGRAMS || (datagrams[nic] > 0 && datagramBytes[nic] + bytes > queueBytes)) {
+    boolean enqueueDatagram(long bytes, long nowNanos) {
+        double backlogBytes = datagramBytes + Math.max(0, datagramsEndNanos - nowNanos) / nanosPerByte;
+        if (datagrams == maxDatagrams || (backlogBytes > 0 && backlogBytes + bytes > queueBytes)) {
+            overflows++;
             return false;
         }
-        datagrams[nic]++;
-        datagramBytes[nic] += bytes;
+        datagrams++;
+        datagramBytes += bytes;
         return true;
     }
 
-    void dequeueDatagram(int nic, long bytes) {
-        datagrams[nic]--;
-        datagramBytes[nic] -= bytes;
+    /** Frees the room of a datagram by the time at which it is on the wire. */
+    void dequeueDatagram(long bytes, long nowNanos, long wireNanos) {
+        datagrams--;
+        datagramBytes -= bytes;
+        long aloneNanos = Math.max(datagramsEndNanos, nowNanos) + transmissionNanos(bytes);
+        datagramsEndNanos = Math.max(datagramsEndNanos, Math.min(aloneNanos, wireNanos));
     }
 }

@@ -1,62 +1,95 @@
 package dev.lockstep.network;
 
+import dev.lockstep.data.BitRate;
 import dev.lockstep.protocol.Cluster;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The active bandwidth limits. Data waits at its sender until a {@link Pacer} has reserved its transmission time. A flow
- * reserves only one turn ahead, so flows share a limit round-robin, and no reservation outlives its limit.
- */
+/** What limits the rate at which nodes send: their NICs, and the active bandwidth faults. A {@link Pacer} applies them to a flow. */
 final class RateLimits {
 
-    /** A limit that is busy for this long without a break may make timeouts expire. */
+    /** A fault's limit that is busy for this long without a break may make timeouts expire. */
     private static final long CONGESTED_NANOS = 10_000_000;
 
-    /** The longest sleep of a waiting flow, and therefore the resolution of {@link #congested}. */
+    /** The longest sleep of a flow that waits for a fault's limit, and therefore the resolution of {@link #congested}. */
     private static final long SLOT_NANOS = LinkRule.Limit.RELEASE_DELAY.toNanos();
 
-    private final Cluster cluster;
-    private final Bandwidth sizes;
-    private final RuleIndex<RateLimit> index;
-    private final Map<ActiveRule, RateLimit> active = new LinkedHashMap<>();
+    /** The default limit of netem. */
+    private static final int MAX_DATAGRAMS = 1_000;
 
-    /** For each sender, the time slots in which it waited for a congested limit. Checks read it from other threads. */
+    private final Cluster cluster;
+    private final @Nullable Nics nics;
+    private final Bandwidth sizes;
+    private final RuleIndex<Fault> index;
+    private final Map<ActiveRule, Fault> active = new LinkedHashMap<>();
+
+    /** For each sender, the time slots in which it waited for a congested fault. Checks read it from other threads. */
     private final Map<Integer, BitSet> congested = new LinkedHashMap<>();
 
-    /** Creates an empty set of limits, which use the header and queue sizes of the NICs. */
-    RateLimits(Cluster cluster, @Nullable Bandwidth nic) {
+    /**
+     * Creates the limits without a fault.
+     *
+     * @param sizes gives the header and queue sizes, also to faults
+     */
+    RateLimits(Cluster cluster, @Nullable Nics nics, Bandwidth sizes) {
         this.cluster = cluster;
-        this.sizes = nic == null ? Bandwidth.defaults() : nic;
+        this.nics = nics;
+        this.sizes = sizes;
         this.index = new RuleIndex<>(cluster.size());
     }
 
     void add(LinkRule.Limit rule, ActiveRule activation) {
-        RateLimit limit = new RateLimit(rule, activation, cluster, sizes.queue().bytes());
-        active.put(activation, limit);
-        index.add(activation, limit);
+        Fault fault = new Fault(rule, activation);
+        active.put(activation, fault);
+        index.add(activation, fault);
     }
 
     void remove(ActiveRule activation) {
-        RateLimit limit = active.remove(activation);
-        if (limit != null) {
-            limit.end();
+        Fault fault = active.remove(activation);
+        if (fault != null) {
+            fault.endNanos = Long.MIN_VALUE;
             index.remove(activation);
         }
     }
 
     boolean isEmpty() {
-        return active.isEmpty();
+        return nics == null && active.isEmpty();
+    }
+
+    @Nullable
+    Nics nics() {
+        return nics;
     }
 
     long headerBytes() {
         return sizes.header().bytes();
     }
 
-    Pacer newPacer(int from, int to, LinkTransport transport) {
-        return new Pacer(from, to, transport);
+    /** Returns the limit with the lowest rate on a link, or null if none applies. */
+    @Nullable
+    RateLimit slowest(int from, int to, LinkTransport transport, long nowNanos) {
+        RateLimit slowest = nics == null ? null : nics.outboundOf(from);
+        int at = nextFault(from, to, transport, RuleIndex.NONE, nowNanos);
+        for (; at != RuleIndex.NONE; at = nextFault(from, to, transport, at, nowNanos)) {
+            RateLimit limit = fault(at).limitOf(from);
+            slowest = slowest == null || limit.nanosPerByte > slowest.nanosPerByte ? limit : slowest;
+        }
+        return slowest;
+    }
+
+    /** Returns the position of the next fault on a link that has not ended, or {@link RuleIndex#NONE}. */
+    int nextFault(int from, int to, LinkTransport transport, int position, long nowNanos) {
+        int at = position;
+        do {
+            at = index.next(from, to, transport, at);
+        } while (at != RuleIndex.NONE && fault(at).endNanos <= nowNanos);
+        return at;
+    }
+
+    Fault fault(int position) {
+        return index.get(position);
     }
 
     /** Returns when a node last waited for a congested limit, or 0. It reads only past slots, which no lane still changes. */
@@ -73,98 +106,45 @@ final class RateLimits {
         return (int) Math.min(Integer.MAX_VALUE - 1, timeNanos / SLOT_NANOS);
     }
 
-    /** Paces one flow by all the limits on its link. */
-    final class Pacer {
-        final int nic;
-        private final int from;
-        private final int to;
-        private final LinkTransport transport;
+    /** One active bandwidth fault, which limits each NIC separately. */
+    final class Fault {
+        private final BitRate rate;
+        private final ActiveRule activation;
+        private final @Nullable RateLimit[] byNic = new RateLimit[Nics.count(cluster)];
+        private long endNanos;
 
-        /** The bytes of completed turns that have not been sent. */
-        private long creditBytes;
-
-        /** The limit that ends the current turn last; null between turns. */
-        private @Nullable RateLimit awaited;
-
-        private long turnBytes;
-        private long turnEndNanos;
-
-        private Pacer(int from, int to, LinkTransport transport) {
-            this.nic =
-                    cluster.isReplica(from) ? cluster.machineOf(from) : cluster.machines() + from - cluster.replicas();
-            this.from = from;
-            this.to = to;
-            this.transport = transport;
+        private Fault(LinkRule.Limit rule, ActiveRule activation) {
+            this.rate = rule.rate();
+            this.activation = activation;
+            this.endNanos = rule.endNanos();
         }
 
-        /**
-         * Returns {@code nowNanos} if the flow may send this many bytes, which it then must, or else when to call again.
-         *
-         * @param backlogBytes all that the flow has to send, so that small messages can share a turn
-         */
-        long acquire(long bytes, long backlogBytes, long nowNanos) {
-            if (awaited != null && nowNanos >= Math.min(turnEndNanos, awaited.endNanos())) {
-                creditBytes += nowNanos >= turnEndNanos ? turnBytes : 0;
-                awaited = null;
+        long endNanos() {
+            return endNanos;
+        }
+
+        /** Reserves the next turn of a node's NIC, and returns when it ends. */
+        long reserve(int node, long bytes, long nowNanos) {
+            activation.markApplied();
+            return limitOf(node).reserve(bytes, nowNanos);
+        }
+
+        /** Records that a node waits for this fault, and returns when it must look again whether the fault has ended. */
+        long await(int node, long nowNanos) {
+            if (limitOf(node).busyPeriodNanos() >= CONGESTED_NANOS) {
+                markCongested(node, nowNanos);
             }
-            if (awaited == null && creditBytes < bytes) {
-                reserveTurn(backlogBytes - creditBytes, nowNanos);
-            }
-            RateLimit limit = awaited;
+            return Math.min(endNanos, nowNanos + SLOT_NANOS);
+        }
+
+        private RateLimit limitOf(int node) {
+            int nic = Nics.indexOf(node, cluster);
+            RateLimit limit = byNic[nic];
             if (limit == null) {
-                creditBytes = Math.max(0, creditBytes - bytes);
-                return nowNanos;
+                limit = new RateLimit(rate, sizes.queue().bytes(), MAX_DATAGRAMS);
+                byNic[nic] = limit;
             }
-            if (limit.busyPeriodNanos(nic) >= CONGESTED_NANOS) {
-                markCongested(from, nowNanos);
-            }
-            return Math.min(Math.min(turnEndNanos, limit.endNanos()), nowNanos + SLOT_NANOS);
-        }
-
-        /** Forfeits the time that was reserved for data that the flow has dropped. */
-        void limitCredit(long backlogBytes) {
-            creditBytes = Math.min(creditBytes, backlogBytes);
-            turnBytes = Math.min(turnBytes, backlogBytes - creditBytes);
-        }
-
-        boolean isWaiting() {
-            return awaited != null;
-        }
-
-        /** Returns the limit with the lowest rate, or null if none applies. */
-        @Nullable
-        RateLimit slowest(long nowNanos) {
-            RateLimit slowest = null;
-            for (int at = next(RuleIndex.NONE, nowNanos); at != RuleIndex.NONE; at = next(at, nowNanos)) {
-                if (slowest == null || index.get(at).isSlowerThan(slowest)) {
-                    slowest = index.get(at);
-                }
-            }
-            return slowest;
-        }
-
-        private void reserveTurn(long wantedBytes, long nowNanos) {
-            RateLimit slowest = slowest(nowNanos);
-            if (slowest == null) {
-                return;
-            }
-            turnBytes = Math.min(wantedBytes, slowest.turnBytes());
-            turnEndNanos = nowNanos;
-            for (int at = next(RuleIndex.NONE, nowNanos); at != RuleIndex.NONE; at = next(at, nowNanos)) {
-                long endNanos = index.get(at).reserve(nic, turnBytes, nowNanos);
-                if (endNanos > turnEndNanos) {
-                    turnEndNanos = endNanos;
-                    awaited = index.get(at);
-                }
-            }
-        }
-
-        private int next(int position, long nowNanos) {
-            int at = position;
-            do {
-                at = index.next(from, to, transport, at);
-            } while (at != RuleIndex.NONE && index.get(at).endNanos() <= nowNanos);
-            return at;
+            return limit;
         }
     }
 }

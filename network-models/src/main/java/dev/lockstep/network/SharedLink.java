@@ -16,7 +16,7 @@ final class SharedLink {
     /** The result of {@link #reserve} for a datagram that finds the queue full. */
     static final long FULL = -1;
 
-    private final double nanosPerByte;
+    final double nanosPerByte;
     private final long queueNanos;
     private final Gate gate;
 
@@ -27,6 +27,9 @@ final class SharedLink {
     private int tail;
     private long busyNanos;
     private long overflows;
+
+    /** A message reserves its time when its last byte is sent, so its first may have arrived up to this long ago. */
+    private long longestNanos;
 
     /** When the last message of a stream is through. The gate limits those, so they take no room from datagrams. */
     private long streamsEndNanos;
@@ -55,9 +58,9 @@ final class SharedLink {
         return overflows;
     }
 
-    /** Forgets the periods that have ended. */
-    private void expire(long nowNanos) {
-        while (head < tail && bounds[head + 1] < nowNanos) {
+    /** Forgets the periods that ended before this time. */
+    private void expire(long timeNanos) {
+        while (head < tail && bounds[head + 1] < timeNanos) {
             head += 2;
         }
     }
@@ -70,7 +73,8 @@ final class SharedLink {
     /** Also reports the gaps that the reservation fills, as the work of a node. */
     long reserve(
             long nowNanos, long startNanos, long nanos, boolean isDatagram, @Nullable PendingWork pending, int node) {
-        expire(nowNanos);
+        longestNanos = Math.max(longestNanos, nanos);
+        expire(nowNanos - longestNanos);
         makeRoom();
         int found = Arrays.binarySearch(bounds, head, tail, startNanos);
         // the periods in [first, next) touch the reservation, and merge with it
@@ -102,7 +106,6 @@ final class SharedLink {
         tail += first + 2 - next;
         bounds[first] = mergedStartNanos;
         bounds[first + 1] = mergedEndNanos;
-        gate.accept(nowNanos, nanos);
         busyNanos += nanos;
         return endNanos;
     }

@@ -25,6 +25,7 @@ final class WindowedTransport implements Transport {
 
     private static final int MIN_SWEEP = 1_024;
 
+    private final Shaper shaper;
     private final InOrderTransport packets;
     private final PairTable pairs;
     private final WindowedStream.Shared shared;
@@ -36,7 +37,9 @@ final class WindowedTransport implements Transport {
     /** The number of streams at which the obsolete ones are discarded. */
     private int sweepAt = MIN_SWEEP;
 
-    WindowedTransport(InOrderTransport packets, WindowedStream.Shared shared) {
+    /** Creates the windows in front of a shaper, which passes their packets to {@code packets}. */
+    WindowedTransport(Shaper shaper, InOrderTransport packets, WindowedStream.Shared shared) {
+        this.shaper = shaper;
         this.packets = packets;
         this.pairs = packets.lastArrival;
         this.shared = shared;
@@ -46,7 +49,7 @@ final class WindowedTransport implements Transport {
     public void carry(Transmission transmission, Flight flight) {
         WindowedStream stream = streamFor(transmission, flight.from(), flight.to());
         if (stream == null || !stream.offer(transmission, flight)) {
-            packets.carry(transmission, flight);
+            shaper.carry(transmission, flight);
         }
     }
 
@@ -89,7 +92,7 @@ final class WindowedTransport implements Transport {
                     .forEach(this::remove);
             sweepAt = Math.max(MIN_SWEEP, 2 * streams.size());
         }
-        WindowedStream stream = new WindowedStream(packets, shared, first);
+        WindowedStream stream = new WindowedStream(shaper, packets, shared, first);
         Long key = LinkKeys.of(stream.from, stream.to);
         streams.put(key, stream);
         streamsOf(stream.from).put(key, stream);
@@ -108,13 +111,13 @@ final class WindowedTransport implements Transport {
 
     @Override
     public void disconnect(int node) {
-        packets.disconnect(node);
+        shaper.disconnect(node);
         close(node, -1, DropReason.RECEIVER_DOWN);
     }
 
     @Override
     public boolean reset(int node, int peer) {
-        boolean lostInFlight = packets.reset(node, peer);
+        boolean lostInFlight = shaper.reset(node, peer);
         return close(node, peer, DropReason.LOSS) || lostInFlight;
     }
 

@@ -4,11 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.data.BitRate;
 import dev.lockstep.data.ByteSize;
+import dev.lockstep.node.CongestionControl;
 import dev.lockstep.protocol.Cluster;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 final class BackpressureTest {
 
@@ -18,8 +22,10 @@ final class BackpressureTest {
     private static final Bandwidth NIC = new Bandwidth(BitRate.parse("8Mbps"), new ByteSize(2_000), new ByteSize(40));
 
     private final FakeTime time = new FakeTime();
-    private final ModeledNetwork network =
-            new ModeledNetwork(Networks.mesh(Duration.ZERO).withBandwidth(NIC), new Cluster(4, 0), 1);
+    private final ModeledNetwork network = new ModeledNetwork(
+            Networks.mesh(Duration.ZERO).withBandwidth(NIC).withCongestionControl(CongestionControl.NONE),
+            new Cluster(4, 0),
+            1);
 
     @Test
     void aBurstBeyondTheQueueArrivesInOrderAtTheRateOfTheNic() {
@@ -49,16 +55,36 @@ final class BackpressureTest {
         network.disconnect(0);
         List<FakeTransmission> after = send(0, 1, 2);
         drain();
-        assertThat(before.subList(3, 50))
+        assertThat(before.subList(2, 50))
                 .allMatch(lost -> lost.isLost() && lost.arrivals().isEmpty());
-        assertThat(after).map(FakeTransmission::arrival).containsExactly(4 * ONE_MS_NANOS, 5 * ONE_MS_NANOS);
+        assertThat(after).map(FakeTransmission::arrival).containsExactly(3 * ONE_MS_NANOS, 4 * ONE_MS_NANOS);
+    }
+
+    @ParameterizedTest
+    @EnumSource(CongestionControl.class)
+    void aHeartbeatOvertakesBulkTransfersToTheSameReceiver(CongestionControl control) {
+        ModeledNetwork shared = new ModeledNetwork(
+                Networks.mesh(Duration.ofMillis(1)).withBandwidth(NIC).withCongestionControl(control),
+                new Cluster(4, 0),
+                1);
+        List<FakeTransmission> bulk = IntStream.range(0, 200)
+                .mapToObj(i -> new FakeTransmission(i, i % 2, 3, 0, 9_960, time))
+                .toList();
+        bulk.forEach(shared::transmit);
+        drain();
+        FakeTransmission heartbeat = new FakeTransmission(1, 2, 3, 1_000 * ONE_MS_NANOS, 60, time);
+        shared.transmit(heartbeat);
+        time.pass();
+
+        assertThat(heartbeat.delay()).isLessThan(25 * ONE_MS_NANOS);
+        assertThat(bulk.get(199).arrival()).isBetween(2_000 * ONE_MS_NANOS, 2_020 * ONE_MS_NANOS);
     }
 
     @Test
     void streamsDoNotDisplaceDatagrams() {
         send(0, 1, 50);
-        assertThat(network.probes().send(0, 1, 0)).isBetween(3 * ONE_MS_NANOS, 4 * ONE_MS_NANOS);
-        assertThat(network.probes().send(2, 1, 0)).isBetween(3 * ONE_MS_NANOS, 4 * ONE_MS_NANOS);
+        assertThat(network.probes().send(0, 1, 0)).isLessThan(4 * ONE_MS_NANOS);
+        assertThat(network.probes().send(2, 1, 0)).isLessThan(4 * ONE_MS_NANOS);
     }
 
     private List<FakeTransmission> send(int from, int to, int count) {

@@ -1,17 +1,18 @@
 package dev.lockstep.network;
 
 import static dev.lockstep.node.CongestionControl.CUBIC;
-import static dev.lockstep.node.CongestionControl.NONE;
 import static dev.lockstep.node.CongestionControl.RENO;
 import static dev.lockstep.node.CongestionWindow.PACKET_BYTES;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
+import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.host.DropReason;
 import dev.lockstep.protocol.Cluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.OptionalDouble;
 import java.util.Random;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -19,13 +20,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class CongestionControlTest {
 
     private static final long ONE_MS_NANOS = 1_000_000;
     private static final long SECOND = 1_000 * ONE_MS_NANOS;
-    private static final NetworkConfig WAN =
-            Networks.mesh(Duration.ofMillis(50)).withCongestionControl(CUBIC);
+    private static final NetworkConfig WAN = Networks.mesh(Duration.ofMillis(50));
 
     /** The stream from node 0 to node 1. */
     private static final class Link {
@@ -69,6 +70,80 @@ class CongestionControlTest {
         link.send(0, 150 * PACKET_BYTES);
         assertThat(link.delayMillis(450 * ONE_MS_NANOS, 70 * PACKET_BYTES)).isEqualTo(50);
         assertThat(link.delayMillis(10 * SECOND, 70 * PACKET_BYTES)).isEqualTo(250);
+    }
+
+    /** Linux's times for a message after idle and a reply, at a round trip of 80 ms. */
+    @ParameterizedTest
+    @CsvSource({"16, 164", "64, 243", "256, 410", "1024, 579"})
+    void aLargeMessageAfterIdleTakesAsLongAsOnLinux(int kibibytes, long linuxMillis) {
+        Link link = new Link(Networks.mesh(Duration.ofMillis(40)));
+        link.send(0, 1 << 20);
+        assertThat(link.delayMillis(10 * SECOND, kibibytes << 10) + 40).isCloseTo(linuxMillis, withinPercentage(5));
+    }
+
+    @Test
+    void withoutSlowStartAfterIdleAConnectionKeepsItsWindow() {
+        Link link = new Link(WAN.withSlowStartAfterIdle(false));
+        assertThat(link.delayMillis(0, 150 * PACKET_BYTES)).isEqualTo(350);
+        assertThat(link.delayMillis(100 * SECOND, 70 * PACKET_BYTES)).isEqualTo(50);
+    }
+
+    @Test
+    void smallMessagesKeepAWindowOpen() {
+        Link link = new Link(WAN);
+        link.send(0, 150 * PACKET_BYTES);
+        LongStream.range(4, 100).forEach(i -> link.send(i * 100 * ONE_MS_NANOS, 100));
+        assertThat(link.delayMillis(10 * SECOND, 70 * PACKET_BYTES)).isEqualTo(50);
+    }
+
+    @Test
+    void smallMessagesCountAgainstTheInitialWindow() {
+        Link link = new Link(WAN);
+        List<FakeTransmission> sent = link.sendEvery(1, 11, 100);
+        link.time.pass();
+        assertThat(sent.get(9).delay()).isEqualTo(50 * ONE_MS_NANOS);
+        assertThat(sent.get(10).delay()).isCloseTo(150 * ONE_MS_NANOS, withinPercentage(1));
+    }
+
+    /** At a round trip of 500 ms, Linux carried 7.5 MB/s. */
+    @Test
+    void theLargestWindowLimitsALosslessConnection() {
+        NetworkConfig far = Networks.mesh(Duration.ofMillis(250));
+        assertThat(throughput(far)).isCloseTo(7.5e6, withinPercentage(15));
+        assertThat(throughput(far.withMaxWindowBytes(1 << 20))).isCloseTo(2 << 20, withinPercentage(2));
+    }
+
+    @Test
+    void aWindowBelowTheInitialOneIsRejected() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> WAN.withMaxWindowBytes(1_000))
+                .withMessageStartingWith("maxWindow=1kB must be between");
+    }
+
+    @Test
+    void aConnectionOverALimitedLinkBetweenRegionsReachesItsRate() {
+        Link link = new Link(Networks.regions("us-east-1", "eu-west-1")
+                .withRegionLinks(RegionLink.ofMegabits("us-east-1", "eu-west-1", 80)));
+        assertThat(link.delayMillis(0, 50_000_000)).isBetween(5_000L, 5_700L);
+    }
+
+    @Test
+    void theDefaultDelayVariesAboveAMinimumAndAStatedOneIsConstant() {
+        long[] delays = delays(NetworkConfig.defaults());
+        assertThat(delays[0]).isGreaterThan(100_000);
+        assertThat(delays[5_000]).isCloseTo(225_000, withinPercentage(2));
+        assertThat(delays[9_000]).isCloseTo(400_000, withinPercentage(3));
+        assertThat(delays(LockstepMapper.yaml().read("{topology: {mesh: {}}}", NetworkConfig.class)))
+                .isEqualTo(delays);
+        assertThat(delays(WAN)).containsOnly(50 * ONE_MS_NANOS);
+    }
+
+    private static long[] delays(NetworkConfig config) {
+        return new Link(config)
+                .sendEvery(SECOND, 10_000, 100).stream()
+                        .mapToLong(FakeTransmission::delay)
+                        .sorted()
+                        .toArray();
     }
 
     @Test
@@ -137,27 +212,6 @@ class CongestionControlTest {
         assertThat(link.network.statistics().windowLimitedNanos(0)).isZero();
         long nanos = link.delayMillis(10 * SECOND, 2_000_000) * ONE_MS_NANOS;
         assertThat(link.network.statistics().windowLimitedNanos(0)).isBetween(nanos * 9 / 10, nanos);
-    }
-
-    @Test
-    void withoutAWindowARateAboveThatOfTcpIsReported() {
-        NetworkConfig plain = WAN.withCongestionControl(NONE);
-        // Mathis: 177 kB/s
-        assertThat(excess(plain.withLoss(0.01), 1_770_000).orElseThrow()).isBetween(9.5, 10.5);
-        assertThat(excess(plain.withCorruption(0.01), 1_770_000)).isPresent();
-        assertThat(excess(plain.withBurstLoss(BurstLoss.defaults()), 50_000_000))
-                .isPresent();
-        assertThat(excess(plain.withBurstLoss(BurstLoss.defaults()), 500_000)).isEmpty();
-        assertThat(excess(plain.withLoss(0.01), 150_000)).isEmpty();
-        assertThat(excess(plain, 1_770_000)).isEmpty();
-        assertThat(excess(plain.withLoss(0.01).withDatagrams(), 1_770_000)).isEmpty();
-        assertThat(excess(WAN.withLoss(0.01), 1_770_000)).isEmpty();
-    }
-
-    private static OptionalDouble excess(NetworkConfig config, int bytesPerSecond) {
-        Link link = new Link(config);
-        link.sendEvery(SECOND / 50, 3_000, bytesPerSecond / 50);
-        return link.network.statistics().tcpRateExcess();
     }
 
     /** Prints the rows of docs/evidence/validation-tcp.md. */

@@ -16,7 +16,7 @@ final class LinkRulesTest {
     private static final int NODES = 5;
 
     private final ModeledNetwork network =
-            new ModeledNetwork(NetworkConfig.defaults().withOrdering(LinkOrdering.DATAGRAM), new Cluster(NODES, 0), 1);
+            new ModeledNetwork(Networks.mesh(Duration.ofNanos(250_000)).withDatagrams(), new Cluster(NODES, 0), 1);
 
     @Test
     void aLinkIsBlockedWhileSomeRuleBlocksIt() {

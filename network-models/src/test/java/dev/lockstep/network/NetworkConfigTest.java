@@ -75,6 +75,8 @@ final class NetworkConfigTest {
                       margin: 200ms
                       longest: 1m
                       attempts: 6
+                    maxWindow: 4MiB
+                    slowStartAfterIdle: true
                     """);
     }
 

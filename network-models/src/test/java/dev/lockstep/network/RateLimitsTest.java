@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lockstep.data.BitRate;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.host.DropReason;
+import dev.lockstep.node.CongestionControl;
 import dev.lockstep.protocol.Cluster;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** At 1 Mbps, ten messages of 12,500 bytes take one second, plus up to 5 % for headers. */
@@ -17,7 +19,7 @@ final class RateLimitsTest {
 
     private static final long SECOND = 1_000_000_000;
     private static final int BYTES = 12_500;
-    private static final String PLAIN = "ordering: IN_ORDER";
+    private static final String PLAIN = "congestionControl: NONE";
     private static final String DATAGRAMS = "ordering: DATAGRAM";
     private static final String CUBIC = "congestionControl: CUBIC";
 
@@ -65,6 +67,24 @@ final class RateLimitsTest {
         assertThat(lastSeconds(otherReceiver)).isLessThan(0.02);
     }
 
+    /** On Linux, the median of eight copies of 500 kB through 38 Mbit/s arrives after 0.84 to 0.87 s. */
+    @ParameterizedTest
+    @CsvSource({"CUBIC, false", "CUBIC, true", "NONE, false", "NONE, true"})
+    void connectionsShareANicAsTheyShareTheLimitOfAFault(CongestionControl control, boolean isFault) {
+        NetworkConfig config = Networks.lan().withCongestionControl(control);
+        network = new ModeledNetwork(
+                isFault ? config : config.withBandwidth(Bandwidth.ofMegabits(38)), new Cluster(9, 0), 1);
+        List<Integer> receivers = IntStream.range(1, 9).boxed().toList();
+        if (isFault) {
+            network.add(new LinkRule.Limit(
+                    LinkSet.oneWay(9, List.of(0), receivers), BitRate.parse("38Mbps"), Long.MAX_VALUE));
+        }
+        List<List<FakeTransmission>> copies =
+                receivers.stream().map(to -> send(0, to, 1, 500_000)).toList();
+
+        assertThat(copies).allSatisfy(copy -> assertThat(lastSeconds(copy)).isBetween(0.8, 0.87));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {PLAIN, DATAGRAMS, CUBIC})
     void theBacklogDrainsAtTheRateOfTheNic(String config) {
@@ -109,10 +129,12 @@ final class RateLimitsTest {
         network = network(DATAGRAMS);
         limit("1Mbps", Long.MAX_VALUE);
 
-        assertThat(send(0, 1, 1_005, 10))
+        // the first does not wait
+        assertThat(send(0, 1, 1_006, 10))
                 .filteredOn(one -> one.dropped() == DropReason.QUEUE_FULL)
                 .hasSize(5);
-        time.pass();
+        network = network(DATAGRAMS);
+        limit("1Mbps", Long.MAX_VALUE);
         assertThat(send(0, 1, 12, 100_000)).filteredOn(FakeTransmission::isLost).hasSize(2);
     }
 

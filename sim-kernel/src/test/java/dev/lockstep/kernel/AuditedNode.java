@@ -5,10 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.Timer;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -18,6 +16,9 @@ final class AuditedNode {
 
     /** One copy of a message that is in flight or in the inbox. */
     private record Copy(int from, long id, long atNanos, long sequence) {}
+
+    /** A message that has not left, with the time at which it will unless the node pauses. */
+    private record Departure(long id, long atNanos) {}
 
     final AuditedDisk disk = new AuditedDisk();
 
@@ -32,7 +33,7 @@ final class AuditedNode {
 
     private final int id;
     private final List<Copy> copies = new ArrayList<>();
-    private final Deque<Long> outbox = new ArrayDeque<>();
+    private final List<Departure> outbox = new ArrayList<>();
     /** Deadlines on the node's monotonic clock, by the name of the timer. */
     private final Map<String, Long> deadlines = new TreeMap<>();
 
@@ -78,10 +79,12 @@ final class AuditedNode {
     void happens(NodeLifecycle event, long nowNanos) {
         if (event instanceof NodeLifecycle.Crashed crashed) {
             assertThat(up).isTrue();
+            boolean wasPaused = paused;
             up = false;
             paused = false;
             downSinceNanos = nowNanos;
             copies.removeIf(copy -> copy.from == id || copy.atNanos < nowNanos);
+            assertThat(outbox).allMatch(lost -> wasPaused || lost.atNanos >= nowNanos);
             outbox.clear();
             deadlines.clear();
             disk.crash(nowNanos, crashed.fate());
@@ -99,6 +102,8 @@ final class AuditedNode {
         } else if (event instanceof NodeLifecycle.Resumed) {
             assertThat(up && paused).isTrue();
             paused = false;
+            long pausedNanos = nowNanos + owedNanos - freeNanos;
+            outbox.replaceAll(waiting -> new Departure(waiting.id, waiting.atNanos + pausedNanos));
             freeNanos = nowNanos + owedNanos;
         }
     }
@@ -205,18 +210,19 @@ final class AuditedNode {
 
     void block(long untilNanos) {
         freeNanos = Math.max(freeNanos, untilNanos);
+        outbox.replaceAll(waiting -> new Departure(waiting.id, freeNanos));
     }
 
     void willSend(long message) {
-        outbox.add(message);
+        outbox.add(new Departure(message, freeNanos));
     }
 
-    /** Checks that a message departs when the callback that sent it completes, and returns the message. */
+    /** Checks that a message departs when its own cost and any blocking sync are done, and returns the message. */
     long sends(long nowNanos, long sentNanos) {
         assertThat(up && !paused).isTrue();
-        assertThat(sentNanos).isEqualTo(nowNanos).isEqualTo(freeNanos);
         assertThat(outbox).isNotEmpty();
-        return outbox.remove();
+        assertThat(sentNanos).isEqualTo(nowNanos).isEqualTo(outbox.get(0).atNanos);
+        return outbox.remove(0).id;
     }
 
     void close() {

@@ -112,11 +112,11 @@ class GoldenFingerprintTest {
 
     @Test
     void aRunThatUsesEveryPartOfTheKernel() {
-        assertThat(fingerprint(false)).isEqualTo("f86a47c4b4848039 of 137300 events");
+        assertThat(fingerprint(false)).isEqualTo("c23a50bb3f7665eb of 138318 events");
     }
 
     @Test
     void theSameRunWithShuffledTies() {
-        assertThat(fingerprint(true)).isEqualTo("f44a208eabd4d3bb of 137300 events");
+        assertThat(fingerprint(true)).isEqualTo("8c1374c163021c38 of 138318 events");
     }
 }

@@ -51,7 +51,7 @@ class WorkersTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"MAIN, 220, 220", "DATA, 220, 20", "RELAYED, 220, 10", "RESULT, 1220, 20"})
+    @CsvSource({"MAIN, 220, 220", "DATA, 220, 20", "RELAYED, 220, 10", "RESULT, 1210, 20"})
     void theRouteDividesTheCosts(Route route, long arrivalNanos, long mainNanos) {
         submit(0, route, 100);
         simulation.run();
@@ -91,7 +91,7 @@ class WorkersTest {
         simulation.schedule(5500, host -> host.resume(0));
         simulation.run();
 
-        assertThat(arrivals).containsExactly(6020L);
+        assertThat(arrivals).containsExactly(6010L);
         assertThat(simulation.cpuNanos(0)).isEqualTo(1020);
     }
 
@@ -103,7 +103,7 @@ class WorkersTest {
         submit(700, Route.RESULT, 0);
         simulation.run();
 
-        assertThat(arrivals).containsExactly(1720L);
+        assertThat(arrivals).containsExactly(1710L);
         assertThat(simulation.hooks().inboxLength(0)).isZero();
     }
 
@@ -114,7 +114,7 @@ class WorkersTest {
         simulation.schedule(5200, host -> host.setCpuFactor(0, 1));
         simulation.run();
 
-        assertThat(arrivals).containsExactly(5700L);
+        assertThat(arrivals).containsExactly(5690L);
     }
 
     @ParameterizedTest

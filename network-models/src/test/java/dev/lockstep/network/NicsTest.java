@@ -10,7 +10,7 @@ import dev.lockstep.protocol.Cluster;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-final class NicQueuesTest {
+final class NicsTest {
 
     /** 8 Mbps are 1 us for each byte. */
     private static final Bandwidth CARD = new Bandwidth(BitRate.parse("8Mbps"), new ByteSize(3_000), new ByteSize(40));
