@@ -126,8 +126,9 @@ final class ViewTimer {
         expired = false;
         awaited = pool.oldest();
         int doublings = Math.min(MAX_DOUBLINGS, Math.max(0, consecutiveTimeouts - 1));
-        context.setTimer(PbftTimer.VIEW_CHANGE, timeoutNanos << doublings);
-        context.setTimer(PbftTimer.OVERDUE, (timeoutNanos << doublings) / 2);
+        long nanos = timeoutNanos << doublings;
+        context.setTimer(PbftTimer.VIEW_CHANGE, nanos);
+        context.setTimer(PbftTimer.OVERDUE, nanos / 2);
     }
 
     private void stop(NodeContext context) {

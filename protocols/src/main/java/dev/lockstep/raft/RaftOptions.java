@@ -76,6 +76,7 @@ public record RaftOptions(
         implements FailureDetection.Options, DerivedTimeouts {
 
     private static final String RETRY_TIMEOUT = "retryTimeout";
+    private static final Duration USUAL_RETRY = Duration.ofSeconds(1);
 
     /** Twice the two round trips of a write, so that a distant client does not retry what is merely on its way. */
     private static final int RETRY_ROUND_TRIPS = 4;
@@ -101,7 +102,7 @@ public record RaftOptions(
                     SessionOptions.DEFAULTS,
                     ReadOptions.DEFAULTS,
                     // As long as the election timeout; see derivedFor.
-                    Duration.ofMillis(1000),
+                    USUAL_RETRY,
                     // Short compared with an election, but long enough not to flood the servers during one.
                     Duration.ofMillis(50),
                     // If clients never give up, every operation ends with a known outcome.
@@ -131,10 +132,12 @@ public record RaftOptions(
         requireAtLeast("giveUpAfter", giveUpAfter, Duration.ZERO, "zero");
         requireSchedulable("searchInterval", searchInterval, 1);
         requireSchedulable("giveUpAfter", giveUpAfter, 1);
-        if (!automatic.contains(RETRY_TIMEOUT)) {
-            sessions.validate(retryTimeout);
-            requests.validate(retryTimeout);
-        }
+        // derivedFor lengthens an unset timeout only as far as these options allow
+        Duration shortestRetry = automatic.contains(RETRY_TIMEOUT)
+                ? Collections.min(List.of(electionTimeoutMin, USUAL_RETRY))
+                : retryTimeout;
+        sessions.validate(shortestRetry);
+        requests.validate(shortestRetry);
         quiescence.validate(reads);
         elections.adaptive().validate(electionTimeoutMin, reads);
         if (tickTimers) {
@@ -204,7 +207,7 @@ public record RaftOptions(
         Duration wanted = environment.roundTrips(RETRY_ROUND_TRIPS, electionTimeoutMin);
         return edited(draft -> draft.retryTimeout = Collections.min(List.of(
                 wanted,
-                sessions.areTimed() ? Duration.ofNanos(Math.max(1, sessions.tickNanos())) : wanted,
+                sessions.areTimed() ? Duration.ofNanos(sessions.tickNanos()) : wanted,
                 requests.maxBackoff().isZero() ? wanted : requests.maxBackoff())));
     }
 

@@ -70,9 +70,6 @@ public record RequestOptions(
             throw new IllegalArgumentException("requests.maxBackoff=" + maxBackoff
                     + " must be zero with requests.atMostOnce=true, because such clients do not retry");
         }
-        if (maxBackoff.isNegative()) {
-            throw new IllegalArgumentException("requests.maxBackoff=" + maxBackoff + " must not be negative");
-        }
         if (maxUncommitted < 0) {
             throw new IllegalArgumentException(
                     "requests.maxUncommitted=" + maxUncommitted + " must not be negative; 0 means no limit");

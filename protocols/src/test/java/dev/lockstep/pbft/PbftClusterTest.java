@@ -172,9 +172,9 @@ class PbftClusterTest {
     @Test
     @Tag("golden")
     void clustersUnderFaultsHaveTheirFingerprints() {
-        assertThat(fingerprint(OPTIONS)).isEqualTo("171b6e575d921a2d");
+        assertThat(fingerprint(OPTIONS)).isEqualTo("3d60010870810dd6");
         assertThat(fingerprint(OPTIONS.withAuthentication(Authentication.SIGNATURES)))
-                .isEqualTo("ffd14ebcc0f72ca5");
+                .isEqualTo("edc35ffc25de35b8");
     }
 
     private static String fingerprint(PbftOptions options) {

@@ -29,7 +29,9 @@ import java.util.Objects;
  */
 public final class ReplicaUnderTest {
 
+    /** As in the paper, a small request goes only to the primary. */
     static final PbftOptions OPTIONS = PbftOptions.DEFAULTS
+            .withBatching(BatchingOptions.DEFAULTS.withInlineBytes(255))
             .withPersistence(PbftOptions.Persistence.MEMORY)
             .withLog(new LogOptions(4, 8))
             .withOptimizations(Optimizations.NONE);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.node.Message;
 import dev.lockstep.pbft.Authenticator;
+import dev.lockstep.pbft.BatchingOptions;
 import dev.lockstep.pbft.ClientMessage.Reply;
 import dev.lockstep.pbft.ClientMessage.Request;
 import dev.lockstep.pbft.ClientOptions;
@@ -29,6 +30,10 @@ import org.junit.jupiter.api.Test;
 /** OSDI'99 §4.1 and thesis §5.1, the client. */
 class PbftClientTest {
 
+    /** As in the paper, a small request goes only to the primary. */
+    private static final PbftOptions OPTIONS =
+            PbftOptions.DEFAULTS.withBatching(BatchingOptions.DEFAULTS.withInlineBytes(255));
+
     private static final Operation PUT = new KeyValueOperation.Put("k", Value.of("v"));
     private static final Operation GET = new KeyValueOperation.Get("k");
     private static final Outcome FOUND = new Outcome(true, new Value("found", 100));
@@ -37,7 +42,7 @@ class PbftClientTest {
 
     @Test
     void aRequestGoesToThePrimaryAndSucceedsWithFPlusOneEqualReplies() {
-        PbftClient client = client(PbftOptions.DEFAULTS);
+        PbftClient client = client(OPTIONS);
         invoke(client, PUT);
         Request request = requests(0).get(0);
         assertThat(requests(1)).isEmpty();
@@ -51,7 +56,7 @@ class PbftClientTest {
 
     @Test
     void differentResultsDoNotAddUp() {
-        PbftClient client = client(PbftOptions.DEFAULTS);
+        PbftClient client = client(OPTIONS);
         invoke(client, GET);
         Request request = requests(0).get(0);
 
@@ -64,7 +69,7 @@ class PbftClientTest {
 
     @Test
     void aReplyWhoseResultIsNotThatOfItsDigestOrThatNamesAnotherReplicaDoesNotCount() {
-        PbftClient client = client(PbftOptions.DEFAULTS);
+        PbftClient client = client(OPTIONS);
         invoke(client, PUT);
         Request request = requests(0).get(0);
         long digest = OutcomeDigest.of(Outcome.DONE);
@@ -79,7 +84,7 @@ class PbftClientTest {
 
     @Test
     void anotherReplyQuorumIsAnOption() {
-        PbftClient client = client(PbftOptions.DEFAULTS.withClients(ClientOptions.DEFAULTS.withReplyQuorum(3)));
+        PbftClient client = client(OPTIONS.withClients(ClientOptions.DEFAULTS.withReplyQuorum(3)));
         invoke(client, PUT);
         Request request = requests(0).get(0);
 
@@ -92,7 +97,7 @@ class PbftClientTest {
 
     @Test
     void aLateRequestGoesToAllWithTheSameTimestampAndAsksAllForTheWholeResult() {
-        PbftClient client = client(PbftOptions.DEFAULTS);
+        PbftClient client = client(OPTIONS);
         invoke(client, PUT);
         expire(client);
 
@@ -106,7 +111,7 @@ class PbftClientTest {
 
     @Test
     void whoWaitsForLongAsksAgainWheneverTheTimeHasDoubled() {
-        PbftClient client = client(PbftOptions.DEFAULTS);
+        PbftClient client = client(OPTIONS);
         invoke(client, PUT);
         List<Integer> askedAfter = new ArrayList<>();
         for (int timeouts = 1; timeouts <= 16; timeouts++) {
@@ -122,7 +127,7 @@ class PbftClientTest {
 
     @Test
     void aLargeRequestGoesToAllAtOnce() {
-        PbftClient client = client(PbftOptions.DEFAULTS);
+        PbftClient client = client(OPTIONS);
         invoke(client, new KeyValueOperation.Put("k", new Value("v", 1000)));
 
         assertThat(requests(3)).hasSize(1);
@@ -130,7 +135,7 @@ class PbftClientTest {
 
     @Test
     void timestampsOfALaneGrowAndOperationsUnderWayHaveLanesOfTheirOwn() {
-        PbftClient client = client(PbftOptions.DEFAULTS);
+        PbftClient client = client(OPTIONS);
         invoke(client, PUT);
         invoke(client, PUT);
         Request first = requests(0).get(0);
@@ -145,8 +150,7 @@ class PbftClientTest {
 
     @Test
     void whenAllLanesAreTakenOperationsWait() {
-        PbftClient client =
-                client(PbftOptions.DEFAULTS.withClients(new ClientOptions(1, Duration.ofSeconds(1), 0, Duration.ZERO)));
+        PbftClient client = client(OPTIONS.withClients(new ClientOptions(1, Duration.ofSeconds(1), 0, Duration.ZERO)));
         invoke(client, PUT);
         invoke(client, PUT);
         assertThat(requests(0)).hasSize(1);
@@ -161,13 +165,13 @@ class PbftClientTest {
         RecordingStorage disk = new RecordingStorage();
         RecordingContext before = new RecordingContext(4, disk);
         before.advance(Duration.ofSeconds(5));
-        PbftClient client = new PbftClient(PbftOptions.DEFAULTS, new Cluster(4, 1), before);
+        PbftClient client = new PbftClient(OPTIONS, new Cluster(4, 1), before);
         client.start(before);
         for (int id = 0; id < 3; id++) {
             client.receive(before, -1, new Invoke(id, PUT));
         }
         RecordingContext after = new RecordingContext(4, disk);
-        PbftClient again = new PbftClient(PbftOptions.DEFAULTS, new Cluster(4, 1), after);
+        PbftClient again = new PbftClient(OPTIONS, new Cluster(4, 1), after);
         again.start(after);
         again.receive(after, -1, new Invoke(3, PUT));
 
@@ -177,7 +181,7 @@ class PbftClientTest {
 
     @Test
     void aClientLearnsThePrimaryFromFPlusOneReplies() {
-        PbftClient client = client(PbftOptions.DEFAULTS);
+        PbftClient client = client(OPTIONS);
         invoke(client, PUT);
         Request request = requests(0).get(0);
         replyFromView(client, 3, request, 9);
@@ -191,7 +195,7 @@ class PbftClientTest {
 
     @Test
     void oneReplicaSendsTheWholeResultAndOthersItsDigest() {
-        PbftClient client = client(PbftOptions.DEFAULTS);
+        PbftClient client = client(OPTIONS);
         invoke(client, GET);
         Request request = requests(0).get(0);
         digest(client, 1, request, FOUND);
@@ -204,7 +208,7 @@ class PbftClientTest {
 
     @Test
     void aReplierThatDidNotReplyIsNotChosenAgainUntilItIsHeard() {
-        PbftClient client = client(PbftOptions.DEFAULTS);
+        PbftClient client = client(OPTIONS);
         invoke(client, GET);
         int silent = requests(0).get(0).replier();
         expire(client);
@@ -217,7 +221,7 @@ class PbftClientTest {
 
     @Test
     void whoWaitsForLongAndLacksTheWholeResultOnlyAsksAgainAfterOneTimeout() {
-        PbftClient client = client(PbftOptions.DEFAULTS);
+        PbftClient client = client(OPTIONS);
         invoke(client, GET);
         Request request = requests(0).get(0);
         for (int timeouts = 1; timeouts <= 4; timeouts++) {
@@ -236,7 +240,7 @@ class PbftClientTest {
 
     @Test
     void tentativeRepliesNeedAQuorum() {
-        PbftClient client = client(PbftOptions.DEFAULTS.withOptimizations(new Optimizations(false, true, false)));
+        PbftClient client = client(OPTIONS.withOptimizations(new Optimizations(false, true, false)));
         invoke(client, PUT);
         Request request = requests(0).get(0);
 
@@ -249,7 +253,7 @@ class PbftClientTest {
 
     @Test
     void tentativeRepliesOfSeveralViewsDoNotAddUp() {
-        PbftClient client = client(PbftOptions.DEFAULTS.withOptimizations(new Optimizations(false, true, false)));
+        PbftClient client = client(OPTIONS.withOptimizations(new Optimizations(false, true, false)));
         invoke(client, PUT);
         Request request = requests(0).get(0);
         tentative(client, 1, request, 0);
@@ -265,7 +269,7 @@ class PbftClientTest {
 
     @Test
     void aReadGoesToAllAndNeedsAQuorum() {
-        PbftClient client = client(PbftOptions.DEFAULTS.withOptimizations(new Optimizations(true, false, false)));
+        PbftClient client = client(OPTIONS.withOptimizations(new Optimizations(true, false, false)));
         invoke(client, GET);
         Request request = requests(3).get(0);
         assertThat(request.readOnly()).isTrue();
@@ -279,7 +283,7 @@ class PbftClientTest {
 
     @Test
     void aReadThatFindsDifferentStatesIsOrdered() {
-        PbftClient client = client(PbftOptions.DEFAULTS.withOptimizations(new Optimizations(true, false, false)));
+        PbftClient client = client(OPTIONS.withOptimizations(new Optimizations(true, false, false)));
         invoke(client, GET);
         Request read = requests(0).get(0);
         reply(client, 0, read, FOUND, false);
@@ -339,7 +343,7 @@ class PbftClientTest {
 
     @Test
     void theResultOfASilentReplierIsRequestedFromOneOtherReplica() {
-        PbftClient client = client(PbftOptions.DEFAULTS);
+        PbftClient client = client(OPTIONS);
         invoke(client, GET);
         Request request = requests(0).get(0);
         int other = (request.replier() + 2) % 4;
@@ -375,7 +379,7 @@ class PbftClientTest {
 
     @Test
     void aReadWhoseRepliesDifferIsOrderedWithoutWaitingForTheRetryTimeout() {
-        PbftClient client = client(PbftOptions.DEFAULTS.withOptimizations(new Optimizations(true, false, true)));
+        PbftClient client = client(OPTIONS.withOptimizations(new Optimizations(true, false, true)));
         invoke(client, GET);
         Request request = requests(0).get(0);
         reply(client, 0, request, FOUND, false);
@@ -394,7 +398,7 @@ class PbftClientTest {
     }
 
     private PbftClient withRequestsInFlight(int count) {
-        PbftClient client = client(PbftOptions.DEFAULTS);
+        PbftClient client = client(OPTIONS);
         for (int id = 0; id < count; id++) {
             client.receive(context, -1, new Invoke(id, PUT));
         }
