@@ -393,7 +393,7 @@ class BaselineShortcutsTest {
         BaselineComparison comparison = new BaselineComparison(stored, 0.05);
         return Commands.withDefect(defect, () -> {
                     stored.arms().prepare(Seeds.parse(stored.seeds()), 1).run(comparison);
-                    return new Report(comparison.cases().stream().anyMatch(CaseComparison::isRegression), "");
+                    return new Report(comparison.cases().stream().anyMatch(CaseComparison::fails), "");
                 })
                 .failed();
     }

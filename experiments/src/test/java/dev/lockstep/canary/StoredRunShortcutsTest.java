@@ -115,7 +115,6 @@ class StoredRunShortcutsTest {
                 scenario(Defect.NONE),
                 "--set=options.defect=TEN_TIMES_SLOWER,NONE",
                 "--set=network.loss=0.001",
-                "--set=runtimeRevision=8",
                 "--seeds=2",
                 "--threshold",
                 windowed,
@@ -228,13 +227,15 @@ class StoredRunShortcutsTest {
     }
 
     @Test
-    void aRunOfAnEarlierRevisionIsRepeatedInThatRevision() throws Exception {
+    void aRunOfAnEarlierRevisionNamesItsCommitAndOffersNoCommand() throws Exception {
         record("run", "raft", "--set=duration=2s");
         replaceInSpool(
                 "\"runtimeRevision\":" + RuntimeRevision.LATEST + ",\"plugIns", "\"runtimeRevision\":9,\"plugIns");
 
-        assertThat(report(newest() + "/0")).contains("--set runtimeRevision=9");
-        assertThat(repeat(newest() + "/0")).isZero();
+        assertThat(report(newest() + "/0"))
+                .contains("No command repeats this run", RuntimeRevision.text(9))
+                .doesNotContain("but runs in revision")
+                .doesNotContainPattern(COMMAND);
     }
 
     @Test

@@ -162,17 +162,16 @@ class BaselineGateTest {
     }
 
     @Test
-    void cellsAndArmsRunInTheRevisionOfTheBaseline() throws IOException {
-        for (Experiment experiment :
-                List.of(ECHO.vary("nodes", 3, 5), ECHO.compareWith("far", scenario("echo", "2ms")))) {
-            save(experiment.vary("runtimeRevision", 6));
-            Files.writeString(
-                    file(), Files.readString(file()).replaceAll("\"runtimeRevision\":\\d+", "\"runtimeRevision\":6"));
+    void aBaselineOfAnotherRevisionPassesOnlyWithTheSameRunsAndShowsNoRegression() throws IOException {
+        save(ECHO.vary(DELAY, "1ms"));
+        Files.writeString(
+                file(), Files.readString(file()).replaceAll("\"runtimeRevision\":\\d+", "\"runtimeRevision\":6"));
 
-            assertThat(compare(experiment).assertPassed().toString())
-                    .contains("2 of 2 cases have unchanged")
-                    .containsPattern("compared in the baseline's .*revision 6");
-        }
+        assertThat(compare(ECHO).assertPassed().toString()).contains("1 of 1 case has unchanged", "revision 6");
+        BaselineResult slower = compare(SLOWER);
+        assertFails(slower, "NOT COMPARED", "another runtime revision");
+        assertThat(slower.toString()).doesNotContainIgnoringCase("regression").doesNotContainIgnoringCase("worse");
+        assertThatThrownBy(slower::differences).hasMessageContaining("NOT COMPARED");
     }
 
     @Test

@@ -1,35 +1,39 @@
 package dev.lockstep.experiment;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.sweep.Seeds;
-import dev.lockstep.sweep.SweepFolder;
+import dev.lockstep.stored.EarlierRevision;
+import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("ci")
 class ResumedComparisonTest {
 
-    @Tag("ci")
-    @Test
-    void aComparisonResumesInTheRevisionOfTheReleaseThatBeganIt(@TempDir Path directory) {
-        Scenario gossip =
-                Scenario.fromYaml("{protocol: gossip, nodes: 3, workload: {openLoop: {rate: 20}}, duration: 4s}");
-        Setup setup = new Setup(
-                Grid.of(gossip).with(new Grid.Arm("five", (tree, fixed) -> tree.with(List.of("nodes=5")), false)));
-        SweepFolder.create(directory, setup.prepare(Seeds.range(1, 2), 7).plan())
-                .close();
+    @TempDir
+    private Path directory;
 
-        ExperimentResult resumed = Experiment.of(gossip)
+    @Test
+    void aFinishedComparisonOfAnotherRevisionIsReportedDespiteItsDefaultsButNotAfterAnEdit() throws IOException {
+        comparison(20).run();
+        EarlierRevision.imitateWithOtherRuns(directory);
+
+        assertThat(comparison(20).resume().run().outcome().revisions()).containsExactly(EarlierRevision.NUMBER);
+        assertThatThrownBy(() -> comparison(30).resume().run())
+                .hasMessageContainingAll(RuntimeRevision.text(EarlierRevision.NUMBER), "rate changed from 20")
+                .hasMessageNotContaining("costs");
+    }
+
+    private Experiment comparison(int rate) {
+        return Experiment.of(Scenario.fromYaml(
+                        "{protocol: gossip, nodes: 3, workload: {openLoop: {rate: " + rate + "}}, duration: 4s}"))
                 .compareWith("five", scenario -> scenario.nodes(5))
                 .seeds(1, 2)
-                .saveTo(directory)
-                .resume()
-                .run();
-
-        assertThat(resumed.outcome().revisions()).containsExactly(7);
+                .saveTo(directory);
     }
 }

@@ -43,53 +43,34 @@ class StoredIdentityTest {
         "8bb952b, raft", "8bb952b, pbft", "8bb952b, swim", "8bb952b, raft-across-regions", "8bb952b, small",
         "dc2fe39, raft", "dc2fe39, pbft", "dc2fe39, swim", "dc2fe39, raft-across-regions", "dc2fe39, small"
     })
-    void anExplorationResumes(String release, String name) {
+    void anExplorationStartsAgainAndKeepsItsResults(String release, String name) {
         String scenario = name.equals("small") ? path("small.yaml") : name;
 
         assertThat(explore(scenario, "1", release + "/explore-" + name))
                 .startsWith("0")
-                .contains("1 run already completed");
+                .contains("which commit 4c4e9e5ab repeats", "starts again");
+        assertThat(directory.resolve(release + "/explore-" + name + "/earlier-1"))
+                .isNotEmptyDirectory();
     }
 
     @Test
-    void aChangedExplorationIsRejectedWithEveryFieldThatDiffers() throws IOException {
+    void anExplorationOfAnotherSizeOrOtherSeedsIsRejected() throws IOException {
         Path file = directory.resolve("small.yaml");
-        Files.writeString(
-                file, Files.readString(file).replace("nodes: 3", "nodes: 5").replace("0.01", "0.02"));
+        Files.writeString(file, Files.readString(file).replace("nodes: 3", "nodes: 5"));
 
         assertThat(explore(file.toString(), "1", "dc2fe39/explore-small"))
                 .startsWith("2")
-                .contains("nodes changed from 3 to 5; network.loss changed from 0.01 to 0.02");
+                .contains("nodes changed from 3 to 5");
         assertThat(explore("raft", "2..3", "8bb952b/explore-raft"))
                 .startsWith("2")
                 .contains("--seeds changed from 1 to 2..3");
     }
 
-    @Test
-    @Tag("slow")
-    @Tag("full")
-    void aNewFieldThatIsSetIsADifferenceFromAStoredHash() throws IOException {
-        Path file = directory.resolve("small.yaml");
-        Files.writeString(file, Files.readString(file) + "preload: {records: 10}\n");
-
-        assertThat(explore(file.toString(), "1", "8bb952b/explore-small"))
-                .startsWith("2")
-                .contains("earlier+8bb952b stored only a hash");
-    }
-
     @ParameterizedTest
-    @Tag("slow")
-    @Tag("full")
-    @ValueSource(strings = {"8bb952b", "dc2fe39"})
-    void aSweepOfACatalogEntryResumes(String release) {
-        assertThat(resumeSweep(release)).startsWith("0").contains("after 2 runs");
-    }
-
-    @Test
-    @Tag("slow")
-    @Tag("full")
-    void aSweepThatAReleaseSimulatedDifferentlyIsRejectedForThatReason() {
-        assertThat(resumeSweep("5e15499")).startsWith("2").contains("earlier+5e15499.changed simulated it differently");
+    @Tag("ci")
+    @ValueSource(strings = {"5e15499", "8bb952b", "dc2fe39"})
+    void aSweepOfACatalogEntryIsReportedInItsRevision(String release) {
+        assertThat(resumeSweep(release)).startsWith("0").contains("after 2 runs", "which commit 4c4e9e5ab repeats");
     }
 
     private String resumeSweep(String release) {
@@ -102,7 +83,7 @@ class StoredIdentityTest {
     void aCapsuleWithMisspelledTypesStillReplays() {
         assertThat(execute("replay", path("dc2fe39/typo/capsule-typo-seed-1.json")))
                 .startsWith("1")
-                .contains("reproduced: ");
+                .contains("event-limit");
     }
 
     private String explore(String scenario, String seeds, String out) {

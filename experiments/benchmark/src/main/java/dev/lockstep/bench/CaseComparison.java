@@ -14,6 +14,8 @@ import java.util.function.Predicate;
  * @param changes the metrics that differ, except those for which neither direction is better
  * @param notes metrics that are missing, new, redefined or hard to rate
  * @param missingRuns the number of baseline runs that were not repeated
+ * @param acrossRevisions whether the baseline is of another runtime revision and a run differs. No metric is then compared,
+ *     because the change of the simulator could offset a regression, or imitate one
  */
 public record CaseComparison(
         String name,
@@ -22,7 +24,8 @@ public record CaseComparison(
         int newlyFailed,
         List<Change> changes,
         List<MetricNote> notes,
-        int missingRuns) {
+        int missingRuns,
+        boolean acrossRevisions) {
 
     public CaseComparison {
         changes = List.copyOf(changes);
@@ -31,21 +34,23 @@ public record CaseComparison(
 
     /** Creates a comparison without notes or missing runs. */
     public CaseComparison(String name, int seeds, int same, int newlyFailed, List<Change> changes) {
-        this(name, seeds, same, newlyFailed, changes, List.of(), 0);
+        this(name, seeds, same, newlyFailed, changes, List.of(), 0, false);
     }
 
     /**
      * Returns whether the case fails the comparison: a check newly fails, a metric is worse or missing, a run is missing, or a
-     * metric of a changed run cannot be compared.
+     * changed run or one of its metrics cannot be compared.
      */
-    public boolean isRegression() {
-        return isWorse() || notes.stream().anyMatch(note -> note.kind() == MetricNote.Kind.NOT_COMPARED);
+    public boolean fails() {
+        return isWorse()
+                || acrossRevisions
+                || notes.stream().anyMatch(note -> note.kind() == MetricNote.Kind.NOT_COMPARED);
     }
 
-    /** Like {@link #isRegression}, without the metrics that cannot be compared. */
+    /** Like {@link #fails}, without what cannot be compared. */
     @Internal
     public boolean isWorse() {
-        return newlyFailed > 0
+        return (newlyFailed > 0 && !acrossRevisions)
                 || changes.stream().anyMatch(Change::isWorse)
                 || missingRuns > 0
                 || notes.stream().anyMatch(MetricNote::losesValues);
@@ -62,6 +67,7 @@ public record CaseComparison(
                         .filter(change -> isKept.test(change.difference().measure()))
                         .toList(),
                 notes.stream().filter(note -> isKept.test(note.measure())).toList(),
-                missingRuns);
+                missingRuns,
+                acrossRevisions);
     }
 }

@@ -52,17 +52,26 @@ public final class GridBaseline {
         return names(stored).stream().filter(name -> !cells.containsKey(name)).toList();
     }
 
-    /** Returns the cells and cases that only one side has, and the fields in which the others differ, including changed defaults. */
+    /** Returns the cells and cases that only one side has, and the fields in which the others differ. The edits include the changed defaults of the user's protocol. */
     public SuiteChanges edits() {
+        Map<String, List<FieldDifference>> defaults = new LinkedHashMap<>();
         Map<String, List<FieldDifference>> edited = new LinkedHashMap<>();
         for (BaselineCase before : stored.cases()) {
             Cell now = cells.get(before.name());
             if (now != null) {
-                edited.put(before.name(), BaselineRerun.edits(before.scenario(), now.scenario()));
+                List<FieldDifference> all = BaselineRerun.edits(before.scenario(), now.scenario());
+                List<FieldDifference> own = stored.isOfOtherRevision(before)
+                        ? BaselineRerun.editsApartFromDefaults(before.scenario(), now.scenario())
+                        : all;
+                edited.put(before.name(), own);
+                defaults.put(
+                        before.name(),
+                        all.stream().filter(field -> !own.contains(field)).toList());
             }
         }
+        defaults.values().removeIf(List::isEmpty);
         edited.values().removeIf(List::isEmpty);
-        return new SuiteChanges(Map.of(), edited, added(), removed(), List.of());
+        return new SuiteChanges(defaults, edited, added(), removed(), List.of());
     }
 
     /** Returns what the baseline must have for a comparison, and what it has instead, if it is unusable. */

@@ -128,6 +128,27 @@ public final class StoredComparison {
         return pairs;
     }
 
+    /** Returns the runtime revisions of the first sweep, and then the further ones of the other. */
+    @Internal
+    public List<Integer> revisions() {
+        return Stream.of(first, other)
+                .flatMap(side -> side.sweep().revisions().stream())
+                .distinct()
+                .toList();
+    }
+
+    /** Returns whether the sweeps are of different runtime revisions. */
+    @Internal
+    public boolean isAcrossRevisions() {
+        return !first.sweep().revisions().equals(other.sweep().revisions());
+    }
+
+    /** Returns whether the runs of every pair have the same fingerprint. */
+    @Internal
+    public boolean hasSameRuns() {
+        return same == pairs;
+    }
+
     /** Returns the number of runs in both sweeps that have an undecided check and no failed check. */
     public int undecided() {
         return undecided;

@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  */
 record StoredSide(Path folder, StoredSweep sweep, @Nullable DefaultRate sharedRate, List<StoredRun> stored) {
 
+    /** The parameters that name a cell, but set no field of its scenario. */
+    private static final List<String> LABELS = List.of(ArmGrid.ARM, ArmGrid.VARIANT, ScenarioTree.REVISION);
+
     /** The key by which runs are paired. */
     record Key(Map<String, String> parameters, long seed) {}
 
@@ -77,8 +80,7 @@ record StoredSide(Path folder, StoredSweep sweep, @Nullable DefaultRate sharedRa
     /** Returns the scenario of a run, with defaults filled in if its protocol is loaded. */
     JsonNode scenario(StoredRun run) {
         List<String> assignments = run.parameters().entrySet().stream()
-                .filter(entry ->
-                        !entry.getKey().equals(ArmGrid.ARM) && !entry.getKey().equals(ArmGrid.VARIANT))
+                .filter(entry -> !LABELS.contains(entry.getKey()))
                 .map(entry -> entry.getKey() + "=" + entry.getValue())
                 .filter(assignment -> !ExperimentParameters.isAssignment(assignment))
                 .toList();

@@ -68,7 +68,7 @@ final class CodeEdits {
                         .anyMatch(ControllerSource::isInProcess)
                 || Optional.ofNullable(plan.choice().experiment())
                         .flatMap(Catalog::named)
-                        .filter(entry -> !entry.getClass().getName().startsWith("dev.lockstep."))
+                        .filter(entry -> !Catalog.isBuiltIn(entry))
                         .isPresent();
     }
 

@@ -8,34 +8,34 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.jspecify.annotations.Nullable;
 
 /** Stored scenario hashes that differ from the current hash of their cell but are known to denote the same scenario. */
 final class KnownHashes {
 
-    private final @Nullable String trustedVersion;
+    private final boolean trustsRows;
     private final boolean mayBeEdited;
     private final Set<List<Object>> verified = ConcurrentHashMap.newKeySet();
-    private final Map<Integer, String> trustedByCell = new ConcurrentHashMap<>();
+
+    /** The hash of the first trusted row, by its cell and version. */
+    private final Map<List<Object>, String> trusted = new ConcurrentHashMap<>();
 
     /**
      * Creates an empty set.
      *
-     * @param trustedVersion another release that wrote both the plan and its rows, whose runs this release need not
-     *     reproduce; null if there is none
+     * @param trustsRows whether other releases wrote both the plan and its rows, whose runs this release need not reproduce
      */
-    KnownHashes(@Nullable String trustedVersion) {
-        this(trustedVersion, false);
+    KnownHashes(boolean trustsRows) {
+        this(trustsRows, false);
     }
 
-    private KnownHashes(@Nullable String trustedVersion, boolean mayBeEdited) {
-        this.trustedVersion = trustedVersion;
+    private KnownHashes(boolean trustsRows, boolean mayBeEdited) {
+        this.trustsRows = trustsRows;
         this.mayBeEdited = mayBeEdited;
     }
 
     /** Returns an empty set for a resumed sweep. Unlike a merge, it has its cells from the user's present input. */
     static KnownHashes ofResumedSweep() {
-        return new KnownHashes(null, true);
+        return new KnownHashes(false, true);
     }
 
     /** Returns whether a row's other hash is due to an edit, because neither another release nor a moved class path explains it. */
@@ -52,7 +52,7 @@ final class KnownHashes {
     }
 
     /**
-     * Returns whether a row's hash has been verified, or the row comes from the trusted release and is consistent with
+     * Returns whether a row's hash has been verified, or the row is trusted and consistent with
      * its cell and the cell's other rows.
      */
     boolean covers(Cell cell, JsonNode row) {
@@ -60,9 +60,10 @@ final class KnownHashes {
         if (verified.contains(List.of(cell.index(), hash))) {
             return true;
         }
-        return row.path("lockstepVersion").asText().equals(trustedVersion)
+        return trustsRows
                 && row.path("cell").asInt(-1) == cell.index()
                 && row.path("parameters").equals(LockstepMapper.json().toTree(cell.parameters()))
-                && hash.equals(trustedByCell.computeIfAbsent(cell.index(), first -> hash));
+                && hash.equals(trusted.computeIfAbsent(
+                        List.of(cell.index(), row.path("lockstepVersion").asText()), first -> hash));
     }
 }

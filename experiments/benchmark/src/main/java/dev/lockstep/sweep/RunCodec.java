@@ -37,7 +37,7 @@ final class RunCodec {
     private final KnownHashes known;
 
     RunCodec(SweepPlan plan) {
-        this(plan, "", new KnownHashes(null));
+        this(plan, "", new KnownHashes(false));
     }
 
     RunCodec(SweepPlan plan, String storedDescription, KnownHashes known) {

@@ -40,7 +40,7 @@ class MetricChangesTest {
         execution(rumor).run(recorder);
         BaselineComparison unchanged = new BaselineComparison(recorder.baseline(null), 0.05);
         BaselineComparison broken = new BaselineComparison(recorder.baseline(null), 0.05);
-        assertThat(unchanged.cases().get(0).isRegression()).as("before any run").isTrue();
+        assertThat(unchanged.cases().get(0).fails()).as("before any run").isTrue();
 
         execution(rumor).run(unchanged);
         execution(rumor.with(List.of("network.loss=0.999"))).run(broken);
@@ -250,7 +250,7 @@ class MetricChangesTest {
         BaselineCase baseline =
                 new BaselineCase("case", NullNode.instance, List.of(pairs.get(0).before()), revisions());
         MetricChanges compared = new MetricChanges(baseline, pairs, METRICS, 0.05, true);
-        return new CaseComparison("case", pairs.size(), 0, 0, compared.changes(), compared.notes(), 0);
+        return new CaseComparison("case", pairs.size(), 0, 0, compared.changes(), compared.notes(), 0, false);
     }
 
     /** Releases without payloads, and real processes, do not record whether they have them. */
@@ -277,7 +277,7 @@ class MetricChangesTest {
                 0.05,
                 true);
 
-        assertThat(new CaseComparison("case", 1, 0, 0, compared.changes(), compared.notes(), 0).isRegression())
+        assertThat(new CaseComparison("case", 1, 0, 0, compared.changes(), compared.notes(), 0, false).fails())
                 .isEqualTo(isWorse);
     }
 
@@ -335,7 +335,7 @@ class MetricChangesTest {
         BaselineCase baseline = new BaselineCase("case", NullNode.instance, List.of(), isOldFormat ? null : revisions())
                 .withGate(isGated ? List.of("deliveryRatio", "tLastSeconds") : null);
         MetricChanges compared = new MetricChanges(baseline, pairs, METRICS, 0.05, true);
-        return new CaseComparison("case", pairs.size(), 0, 0, compared.changes(), compared.notes(), 0);
+        return new CaseComparison("case", pairs.size(), 0, 0, compared.changes(), compared.notes(), 0, false);
     }
 
     private static BaselineRun run(String fingerprint, String name, double value) {
@@ -344,7 +344,7 @@ class MetricChangesTest {
     }
 
     private static void expect(CaseComparison comparison, boolean isRegression, Kind... notes) {
-        assertThat(comparison.isRegression()).isEqualTo(isRegression);
+        assertThat(comparison.fails()).isEqualTo(isRegression);
         assertThat(comparison.notes()).extracting(MetricNote::kind).containsExactly(notes);
     }
 }

@@ -51,12 +51,6 @@ class StoredDefaultWorkloadTest {
     }
 
     @ParameterizedTest
-    @MethodSource("bases")
-    void theCellsOfAnEarlierReleaseKeepTheirOwnLoads(ScenarioTree base) {
-        assertThat(rates(plan(base.asOfRelease(5)))).containsExactly(Rate.steady(1_000), Rate.steady(50));
-    }
-
-    @ParameterizedTest
     @CsvSource({"rumor, raft, 0.5", "raft, rumor, 0", "raft, pbft, 0.5"})
     void aStoredSweepOmitsAMixOfJavaOnlyIfItVariesWithTheProtocol(
             String from, String to, double readShare, @TempDir Path directory) {
@@ -89,18 +83,11 @@ class StoredDefaultWorkloadTest {
 
     @ParameterizedTest
     @MethodSource("bases")
-    void aSweepResumesAndMergesWithTheWorkloadsThatItBeganWith(ScenarioTree base, @TempDir Path root) {
-        List<SweepPlan> plans = List.of(plan(base), plan(base.withFixedWorkload()));
-        assertThat(plans.get(0).cells()).isNotEqualTo(plans.get(1).cells());
+    void aSweepResumesAndMergesWithItsDefaultLoad(ScenarioTree base, @TempDir Path directory) {
+        SweepPlan plan = plan(base);
+        SweepFolder.create(directory, plan).close();
 
-        for (SweepPlan begun : plans) {
-            Path directory = root.resolve("sweep-" + plans.indexOf(begun));
-            SweepFolder.create(directory, begun).close();
-            SweepPlan resumed = plan(StoredSweep.resumedBase(directory, base));
-
-            assertThat(SweepFolder.requireSame(directory, resumed)).isEqualTo(directory);
-            assertThat(resumed.cells()).isEqualTo(begun.cells());
-            assertThat(StoredSweep.read(directory).wholePlan(directory).cells()).isEqualTo(begun.cells());
-        }
+        assertThat(SweepFolder.requireSame(directory, plan(base))).isEqualTo(directory);
+        assertThat(StoredSweep.read(directory).wholePlan(directory).cells()).isEqualTo(plan.cells());
     }
 }

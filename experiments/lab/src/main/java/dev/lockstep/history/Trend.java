@@ -55,6 +55,15 @@ public record Trend(
         return !points.isEmpty() && points.get(points.size() - 1).means().containsKey(metric);
     }
 
+    /** Returns whether the runs of the latest period follow different ones of another runtime revision. */
+    @Internal
+    public boolean endsAcrossRevisions() {
+        return points.stream()
+                .filter(point ->
+                        point.from().equals(points.get(points.size() - 1).from()))
+                .anyMatch(TrendPoint::acrossRevisions);
+    }
+
     /** Returns the metrics whose latest value has none to be compared with, as after an edit of the scenario or a redefinition. */
     @Internal
     public List<String> uncompared(List<String> metrics) {

@@ -28,6 +28,11 @@ public record TrendAlert(Rule rule, String from, String measure, double value, d
          * The fraction of runs that report a metric fell by more than 20%. The value and the reference are those
          * fractions.
          */
-        MISSING
+        MISSING,
+        /**
+         * A metric would be {@link #WORSE} or {@link #CHANGED}, but the runtime revision has changed and the runs differ, so the
+         * simulator may be the cause.
+         */
+        REVISION
     }
 }

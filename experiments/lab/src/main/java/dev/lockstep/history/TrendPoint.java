@@ -3,9 +3,10 @@ package dev.lockstep.history;
 import com.google.common.collect.ImmutableMap;
 import dev.lockstep.node.Internal;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The aggregated runs of one period.
+ * The aggregated runs of one period and runtime revision.
  *
  * @param from the first day of the period, such as {@code 2026-11-16}
  * @param runs the number of runs
@@ -13,6 +14,8 @@ import java.util.Map;
  * @param means the mean of each metric over the runs that report it, by name
  * @param partial for each metric that only some runs report, the number of those runs
  * @param lowerBounds for each metric whose mean is only a lower bound, the number of runs in which its value is one
+ * @param runtimeRevision the revision of the runs; null if they did not store it
+ * @param acrossRevisions whether the previous point is of another revision and has other fingerprints, so that it is no reference
  */
 public record TrendPoint(
         String from,
@@ -20,7 +23,9 @@ public record TrendPoint(
         long failed,
         Map<String, Double> means,
         Map<String, Long> partial,
-        Map<String, Long> lowerBounds) {
+        Map<String, Long> lowerBounds,
+        @Nullable Integer runtimeRevision,
+        boolean acrossRevisions) {
 
     @Internal
     public TrendPoint {
@@ -31,7 +36,7 @@ public record TrendPoint(
 
     /** Creates a point whose values are all exact. */
     public TrendPoint(String from, long runs, long failed, Map<String, Double> means, Map<String, Long> partial) {
-        this(from, runs, failed, means, partial, Map.of());
+        this(from, runs, failed, means, partial, Map.of(), null, false);
     }
 
     /** Creates a point in which every run reports the same metrics. */

@@ -26,7 +26,7 @@ final class TrendQueries {
      * The probes of a search are different scenarios, so a search is identified by its first probe. So are trials for which an
      * experiment generates the initial state and faults from each seed. A lower bound is never the best value of a search.
      * Real runs with payloads, without them, and from before they were recorded define resources differently, so each have a trend.
-     * Setting the runtime revision continues a trend, unless a session compares several: their mean would describe none of them.
+     * A run without an origin is of an earlier release, which may have stored its revision in the result or as a parameter.
      */
     private static final String BATCHES = """
         WITH settings AS (
@@ -34,13 +34,12 @@ final class TrendQueries {
                 md5(json_merge_patch(content, '{"options": {"initialState": null}, "faults": null}')) AS setting
             FROM scenarios
         ), labels AS (
-            SELECT run,
-                CASE WHEN count(DISTINCT coalesce(json_extract_string(parameters, 'runtimeRevision'), ''))
-                        OVER (PARTITION BY session, scenario) > 1 THEN parameters
-                    ELSE json_merge_patch(parameters, '{"runtimeRevision": null}') END AS label
-            FROM runs
+            SELECT run, json_merge_patch(parameters, '{"runtimeRevision": null}') AS label FROM runs
         ), wanted AS (
-            SELECT r.run, r.scenario, r.protocol, r.clock, r.held, r.cpu_seconds, r.events,
+            SELECT r.run, r.scenario, r.protocol, r.clock, r.held, r.cpu_seconds, r.events, r.fingerprint,
+                coalesce(json_extract_string(o.content, 'runtimeRevision'),
+                    json_extract_string(r.result, 'runtimeRevision'),
+                    json_extract_string(r.parameters, 'runtimeRevision'), '0')::INTEGER AS runtime_revision,
                 s.kind IN ('saturate', 'tune', 'diagnose') AS is_search,
                 CASE WHEN is_search THEN json_object('search', s.kind)
                     WHEN count(DISTINCT coalesce(p.value, -1)) OVER (PARTITION BY r.scenario, l.label, r.clock) > 1
@@ -53,14 +52,17 @@ final class TrendQueries {
                     ELSE r.scenario_hash END AS hash,
                 strftime(date_trunc('$period', r.finished_at), '%Y-%m-%d') AS period,
                 coalesce(f.value, 0) AS revision
-            FROM runs r JOIN sessions s USING (session) LEFT JOIN figures f ON f.run = r.run AND f.name = '$revision'
+            FROM stored.run r JOIN sessions s USING (session) LEFT JOIN figures f ON f.run = r.run AND f.name = '$revision'
                 LEFT JOIN figures p ON p.run = r.run AND p.name = '$payloads'
                 JOIN labels l ON l.run = r.run
+                LEFT JOIN stored.origin o ON o.run = r.run
                 LEFT JOIN settings USING (scenario_hash)
             WHERE $filter
             WINDOW trials AS (PARTITION BY r.session, setting)
         ), batches AS (
-            SELECT scenario, parameters, clock, is_search, hash, period, revision, min(protocol) AS protocol,
+            SELECT scenario, parameters, clock, is_search, hash, period, runtime_revision, revision,
+                min(protocol) AS protocol,
+                md5(string_agg(DISTINCT nullif(fingerprint, '') ORDER BY nullif(fingerprint, ''))) AS fingerprints,
                 count(*) AS runs, count(*) FILTER (NOT held) AS failed,
                 sum(cpu_seconds) AS cpu, (sum(events) FILTER (cpu_seconds IS NOT NULL))::DOUBLE AS events
             FROM wanted GROUP BY ALL
@@ -69,15 +71,15 @@ final class TrendQueries {
             FROM wanted JOIN figures USING (run) WHERE starts_with(name, '$added')
             QUALIFY value < max(value) OVER (PARTITION BY scenario, parameters, clock, metric)
         ), metrics AS (
-            SELECT scenario, parameters, clock, hash, period, revision, name,
+            SELECT scenario, parameters, clock, hash, period, runtime_revision, revision, name,
                 count(*) AS present, sum(value) AS total, min(value) AS low, max(value) AS high
             FROM wanted JOIN figures f USING (run)
             WHERE NOT (is_search AND EXISTS (FROM figures b WHERE b.run = f.run AND b.name = '$bound' || f.name))
                 AND NOT EXISTS (FROM superseded o WHERE o.run = f.run AND f.name IN (o.metric, '$bound' || o.metric))
             GROUP BY ALL
         )
-        SELECT * FROM batches LEFT JOIN metrics USING (scenario, parameters, clock, hash, period, revision)
-        ORDER BY hash, period, revision
+        SELECT * FROM batches LEFT JOIN metrics USING (scenario, parameters, clock, hash, period, runtime_revision, revision)
+        ORDER BY hash, period, runtime_revision, revision
         """;
 
     private static final int MAX_FIELDS = 4;
@@ -131,10 +133,16 @@ final class TrendQueries {
                 .computeIfAbsent(row.getString("hash"), first -> new ArrayList<>());
         String period = row.getString("period");
         int revision = (int) row.getDouble("revision");
+        int runtimeRevision = row.getInt("runtime_revision");
         Batch batch = batches.isEmpty() ? null : batches.get(batches.size() - 1);
-        if (batch == null || !batch.period().equals(period) || batch.revision() != revision) {
+        if (batch == null
+                || !batch.period().equals(period)
+                || batch.runtimeRevision() != runtimeRevision
+                || batch.revision() != revision) {
             batch = new Batch(
                     period,
+                    runtimeRevision,
+                    row.getString("fingerprints"),
                     revision,
                     definitions.revisions(row.getString("protocol"), revision),
                     row.getLong("runs"),
@@ -162,6 +170,7 @@ final class TrendQueries {
     private List<Trend> trendsOf(Label label, Map<String, List<Batch>> byHash, List<String> measures) {
         Map<JsonNode, List<String>> variants = byHash.keySet().stream()
                 .collect(Collectors.groupingBy(scenarios::identity, LinkedHashMap::new, Collectors.toList()));
+        RevisedScenarios.join(variants, hash -> byHash.getOrDefault(hash, List.of()));
         List<JsonNode> identities = List.copyOf(variants.keySet());
         List<Trend> trends = new ArrayList<>();
         variants.forEach((identity, hashes) -> {

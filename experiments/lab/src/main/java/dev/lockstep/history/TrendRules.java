@@ -87,7 +87,7 @@ final class TrendRules {
 
     private static void addChange(TrendPoint before, TrendPoint now, Metric measure, List<TrendAlert> alerts) {
         String name = comparedAs(before, measure.name());
-        if (now.coverage(name) < (1 - TOLERANCE) * before.coverage(name)) {
+        if (!now.acrossRevisions() && now.coverage(name) < (1 - TOLERANCE) * before.coverage(name)) {
             alerts.add(new TrendAlert(
                     TrendAlert.Rule.MISSING, now.from(), name, now.coverage(name), before.coverage(name)));
         }
@@ -106,7 +106,8 @@ final class TrendRules {
         if (rating != Grader.Rating.TOLERATED && rating != Grader.Rating.BETTER) {
             TrendAlert.Rule rule =
                     rating == Grader.Rating.WORSE && isCertain ? TrendAlert.Rule.WORSE : TrendAlert.Rule.CHANGED;
-            alerts.add(new TrendAlert(rule, now.from(), name, today, then));
+            alerts.add(new TrendAlert(
+                    now.acrossRevisions() ? TrendAlert.Rule.REVISION : rule, now.from(), name, today, then));
         }
     }
 }

@@ -9,12 +9,14 @@ import dev.lockstep.metric.ResourceNoise;
 import dev.lockstep.metric.StoredMetric;
 import dev.lockstep.metric.WindowMetrics;
 import dev.lockstep.metric.YieldingMetrics;
+import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.recording.RunLine;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,14 +37,18 @@ final class TrendSeries {
     }
 
     /**
-     * Runs of one period that share the definitions of their metrics.
+     * Runs of one period that share their runtime revision and the definitions of their metrics.
      *
+     * @param runtimeRevision 0 if the runs did not store it
+     * @param fingerprints a hash of the distinct fingerprints; null for real runs
      * @param revision see {@link RunLine#METRICS_REVISION}; 0 for runs that have none
      * @param revisions the nonzero revision of each metric; empty if they are unknown
      * @param events the total events of the runs whose CPU time is known
      */
     record Batch(
             String period,
+            int runtimeRevision,
+            @Nullable String fingerprints,
             int revision,
             Map<String, Integer> revisions,
             long runs,
@@ -58,9 +64,15 @@ final class TrendSeries {
         }
     }
 
+    private static final Comparator<Batch> CHRONOLOGICAL =
+            Comparator.comparing(Batch::period).thenComparingInt(Batch::runtimeRevision);
+
     private final boolean isSearch;
     private final MetricRegistry metrics;
-    private final SortedMap<String, List<Batch>> periods = new TreeMap<>();
+
+    /** The batches of each point, by the first of them. A mean over two revisions would describe neither. */
+    private final SortedMap<Batch, List<Batch>> periods = new TreeMap<>(CHRONOLOGICAL);
+
     private final Batch latest;
     private final List<String> takenNames;
     private final Set<String> redefined = new TreeSet<>();
@@ -77,8 +89,8 @@ final class TrendSeries {
                 .withReported(batches.stream()
                         .flatMap(batch -> batch.values().keySet().stream())
                         .toList());
-        batches.forEach(batch -> periods.computeIfAbsent(batch.period(), first -> new ArrayList<>())
-                .add(batch));
+        batches.forEach(batch ->
+                periods.computeIfAbsent(batch, first -> new ArrayList<>()).add(batch));
         latest = Collections.max(batches, Comparator.comparing(Batch::period).thenComparingInt(Batch::revision));
     }
 
@@ -111,9 +123,23 @@ final class TrendSeries {
     Trend trend(String scenario, SortedMap<String, String> parameters, String clock, List<String> measures) {
         List<Metric> watched =
                 measures.stream().flatMap(name -> metrics.find(name).stream()).toList();
-        List<TrendPoint> points = periods.values().stream().map(this::point).toList();
-        List<TrendAlert> alerts = isSearch ? TrendRules.changes(points, watched) : TrendRules.alerts(points, watched);
+        List<TrendPoint> points = new ArrayList<>();
         List<String> warnings = new ArrayList<>();
+        List<Batch> previous = List.of();
+        for (List<Batch> batches : periods.values()) {
+            Batch first = batches.get(0);
+            boolean isNewRevision = !previous.isEmpty() && previous.get(0).runtimeRevision() != first.runtimeRevision();
+            boolean isAcross = isNewRevision && !haveSameRuns(previous, batches);
+            if (isNewRevision) {
+                warnings.add(first.period() + ": " + revisionText(first) + " follows " + revisionText(previous.get(0))
+                        + (isAcross
+                                ? ", and the runs differ, so a change may be the simulator's"
+                                : ", with the same runs"));
+            }
+            points.add(point(batches, isAcross));
+            previous = batches;
+        }
+        List<TrendAlert> alerts = isSearch ? TrendRules.changes(points, watched) : TrendRules.alerts(points, watched);
         List<String> invalid = points.stream()
                 .filter(point -> ResourceNoise.showsInterference(point.means()))
                 .map(TrendPoint::from)
@@ -151,7 +177,25 @@ final class TrendSeries {
         return new Trend(scenario, parameters, clock, points, alerts, warnings);
     }
 
-    private TrendPoint point(List<Batch> batches) {
+    private static boolean haveSameRuns(List<Batch> before, List<Batch> now) {
+        Set<@Nullable String> fingerprints = fingerprints(before);
+        return !fingerprints.contains(null) && fingerprints.equals(fingerprints(now));
+    }
+
+    private static Set<@Nullable String> fingerprints(List<Batch> batches) {
+        Set<@Nullable String> fingerprints = new HashSet<>();
+        batches.forEach(batch -> fingerprints.add(batch.fingerprints()));
+        return fingerprints;
+    }
+
+    private static String revisionText(Batch batch) {
+        return batch.runtimeRevision() == 0
+                ? "an unrecorded revision"
+                : RuntimeRevision.text(List.of(batch.runtimeRevision()));
+    }
+
+    private TrendPoint point(List<Batch> batches, boolean isAcrossRevisions) {
+        int revision = batches.get(0).runtimeRevision();
         long runs = batches.stream().mapToLong(Batch::runs).sum();
         Map<String, Values> merged = merged(batches);
         Map<String, Double> means = derived(batches, merged);
@@ -177,7 +221,9 @@ final class TrendSeries {
                 batches.stream().mapToLong(Batch::failed).sum(),
                 means,
                 partial,
-                lowerBounds);
+                lowerBounds,
+                revision == 0 ? null : revision,
+                isAcrossRevisions);
     }
 
     private Map<String, Values> merged(List<Batch> batches) {

@@ -23,6 +23,8 @@ class InvalidTimingsTest {
     private static TrendSeries.Batch tenRuns(String period, int invalid) {
         return new TrendSeries.Batch(
                 period,
+                0,
+                null,
                 1,
                 Map.of(),
                 10,

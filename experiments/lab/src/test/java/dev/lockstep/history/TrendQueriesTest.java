@@ -3,6 +3,7 @@ package dev.lockstep.history;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.recording.RecordedRuns;
 import dev.lockstep.recording.Recorder;
 import dev.lockstep.scenario.Runner;
@@ -22,6 +23,13 @@ class TrendQueriesTest {
     /** Makes the first run look like one of a release that stored only the sum of the revisions. */
     private static final String WITHOUT_REVISIONS =
             "UPDATE stored.figure SET run = replace(run, '/0', '/1') WHERE name LIKE 'revision.%'";
+
+    private static final String EARLIER_REVISION =
+            "UPDATE stored.origin SET content = json_merge_patch(content, '{\"runtimeRevision\": 9}') WHERE"
+                    + FIRST_RUN;
+
+    private static final String SLOWER =
+            "UPDATE stored.figure SET value = 900 WHERE name = 'latencyP50Millis' AND NOT" + FIRST_RUN;
 
     @TempDir
     private Path folder;
@@ -173,30 +181,50 @@ class TrendQueriesTest {
 
     @Tag("ci")
     @Test
-    void settingTheRuntimeRevisionContinuesATrendUnlessASessionComparesRevisions() {
-        record("nodes: 3");
-        recordRevisions(8);
+    void aChangeAcrossRevisionsIsNoRegressionAlthoughADefaultHasChangedToo() {
+        recordTwoPeriods(
+                EARLIER_REVISION,
+                SLOWER,
+                "UPDATE stored.run SET fingerprint = 'other', scenario_hash = 'former-defaults' WHERE" + FIRST_RUN,
+                "INSERT INTO stored.scenario SELECT 'former-defaults',"
+                        + " json_merge_patch(content, '{\"costs\": {\"receiveMessage\": \"77us\"}}') FROM stored.scenario");
 
-        assertThat(trends("latency.p99")).singleElement().satisfies(trend -> {
+        assertThat(trends("latency.p50")).singleElement().satisfies(trend -> {
             assertThat(trend.parameters()).isEmpty();
-            assertThat(trend.points().stream().mapToLong(point -> point.runs()).sum())
-                    .isEqualTo(2);
+            assertThat(trend.points())
+                    .extracting(TrendPoint::runtimeRevision)
+                    .containsExactly(9, RuntimeRevision.LATEST);
+            assertThat(trend.alerts()).extracting(TrendAlert::rule).containsExactly(TrendAlert.Rule.REVISION);
+            assertThat(trend.warnings()).singleElement().asString().contains(RuntimeRevision.text(9));
+            assertThat(trend.endsAcrossRevisions()).isTrue();
         });
-
-        recordRevisions(8, 9);
-
-        assertThat(trends("latency.p99"))
-                .extracting(trend -> trend.parameters().getOrDefault("runtimeRevision", "any"))
-                .containsExactlyInAnyOrder("any", "8", "9");
     }
 
-    private void recordRevisions(int... revisions) {
-        try (Recorder recorder = RecordedRuns.begin(file(), revisions.length)) {
-            for (int revision : revisions) {
-                Scenario scenario = scenario("nodes: 3, runtimeRevision: " + revision);
-                recorder.add(scenario, Map.of("runtimeRevision", String.valueOf(revision)), Runner.run(scenario, 1));
-            }
+    @Tag("ci")
+    @Test
+    void theSameRunsAreComparedAcrossRevisions() {
+        recordTwoPeriods(EARLIER_REVISION, SLOWER);
+
+        Trend trend = trends("latency.p50").get(0);
+
+        assertThat(trend.alerts()).extracting(TrendAlert::rule).containsExactly(TrendAlert.Rule.WORSE);
+        assertThat(trend.warnings()).singleElement().asString().contains(RuntimeRevision.text(9), "the same runs");
+        assertThat(trend.endsAcrossRevisions()).isFalse();
+    }
+
+    @Tag("ci")
+    @Test
+    void revisionsShareNoMeanAndAnEditStartsAnotherTrend() {
+        record("nodes: 3", "nodes: 3", "nodes: 3, network: {loss: 0.01}");
+        HistoryStore.open(file()).close();
+        try (Database database = Database.open(file())) {
+            database.execute(EARLIER_REVISION);
         }
+
+        assertThat(trends("latency.p50"))
+                .extracting(
+                        trend -> trend.points().stream().map(TrendPoint::runs).toList())
+                .containsExactlyInAnyOrder(List.of(1L, 1L), List.of(1L));
     }
 
     private static Scenario scenario(String fields) {

@@ -30,10 +30,11 @@ public final class BaselineResult extends StudyResult<BaselineResult> {
      * Returns the gated metrics that became better or worse, each with the baseline's value first and the name of its case as the arm.
      * Missing values and lower bounds are omitted, so an empty list does not imply a pass.
      *
-     * @throws IllegalStateException if the baseline was saved instead of compared, or a check failed or remained undecided
+     * @throws IllegalStateException if the baseline was saved instead of compared, a check failed or remained undecided, or the runs differ
+     *     from those of a baseline of another runtime revision
      */
     public List<Difference> differences() {
-        if (!outcome.log().checks().allPassed()) {
+        if (!outcome.log().checks().allPassed() || cases.stream().anyMatch(CaseComparison::acrossRevisions)) {
             throw new IllegalStateException(outcome.explanation());
         }
         if (cases.isEmpty()) {

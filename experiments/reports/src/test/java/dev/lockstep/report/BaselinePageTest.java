@@ -24,7 +24,7 @@ class BaselinePageTest {
     @Test
     void interferenceIsAWarningWithItsReason() {
         MetricNote note = new MetricNote("latencyP50Millis", MetricNote.Kind.INTERFERENCE, 2, 2);
-        CaseComparison busy = new CaseComparison("case", 2, 0, 0, List.of(), List.of(note), 0);
+        CaseComparison busy = new CaseComparison("case", 2, 0, 0, List.of(), List.of(note), 0, false);
 
         assertThat(opening(new BaselineReport(List.of(busy), "0.1", null)))
                 .isEqualTo(new Verdict(

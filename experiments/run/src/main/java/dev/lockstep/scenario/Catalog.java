@@ -44,6 +44,12 @@ public final class Catalog {
                 .orElse(type.getName());
     }
 
+    /** Returns whether an entry is Lockstep's own, and not that of a plug-in. */
+    @Internal
+    public static boolean isBuiltIn(CatalogEntry entry) {
+        return entry.getClass().getName().startsWith("dev.lockstep.");
+    }
+
     /** Returns whether an experiment has no {@linkplain CatalogEntry#run procedure} of its own. */
     @Internal
     public static boolean runsOnlyItsScenario(CatalogEntry entry) {

@@ -5,13 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.LockstepMapper;
-import dev.lockstep.node.ContentHash;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HexFormat;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,18 +38,12 @@ class HuntFileTest {
                 .hasMessageContaining("pinned fields changed");
     }
 
-    @Tag("ci")
     @Test
-    void theSameHoldsForTheHashOfFormat1() throws IOException {
-        String hashed =
-                LockstepMapper.json().write(STORED.scenario()) + STORED.pins().assignments() + "SWARM";
-        content.put("formatVersion", 1)
-                .put("hunted", HexFormat.of().toHexDigits(ContentHash.hash(withoutField(hashed))))
-                .remove("subject");
+    void anExplorationOfAnotherRevisionMayHaveHadOtherDefaults() throws IOException {
+        content.withObject("/subject/scenario").put("runtimeRevision", 9);
         Path file = Files.writeString(directory.resolve("hunt.json"), content.toString());
 
-        assertThat(HuntFile.read(file, REWORDED).seeds()).isEqualTo("1..2");
-        assertThatThrownBy(() -> HuntFile.read(file, DIFFERENT)).hasMessageContaining("another scenario");
+        assertThat(HuntFile.read(file, DIFFERENT).revision()).isEqualTo(9);
     }
 
     private static String withoutField(String json) {

@@ -5,8 +5,10 @@ import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.kernel.DivergenceFinder;
+import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.scenario.CheckpointText;
 import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.Scenario;
 import dev.lockstep.store.RecordedRun;
 import dev.lockstep.story.EventWords;
 import dev.lockstep.trace.Dispatch;
@@ -15,6 +17,7 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -53,6 +56,14 @@ public final class DiffCommand extends Subcommand {
         }
         printCheckpoints(a.checkpoints(), b.checkpoints());
         out.flush();
+        List<String> unrepeated = Stream.of(whyNotRepeated("A", a), whyNotRepeated("B", b))
+                .flatMap(Optional::stream)
+                .toList();
+        if (!unrepeated.isEmpty()) {
+            unrepeated.forEach(out::println);
+            out.println("the first event that differs is unknown");
+            return ExitCode.FAILED;
+        }
         Optional<Divergence> divergence = new DivergenceFinder(
                         Runner.prepare(a.resolvedScenario(), a.seed()).simulation(),
                         Runner.prepare(b.resolvedScenario(), b.seed()).simulation())
@@ -62,6 +73,19 @@ public final class DiffCommand extends Subcommand {
                 () -> out.println(
                         "the runs do not differ when replayed by this version: a different version or JDK wrote the files"));
         return ExitCode.FAILED;
+    }
+
+    /** The events of a replay explain a stored run of an earlier revision only if it gives the same run. */
+    private static Optional<String> whyNotRepeated(String name, RecordedRun run) {
+        Scenario scenario = run.resolvedScenario();
+        Integer revision = scenario.runtimeRevision();
+        if (revision == null || revision == RuntimeRevision.LATEST) {
+            return Optional.empty();
+        }
+        return Optional.of(Runner.run(scenario, run.seed()).fingerprint())
+                .filter(now -> !now.equals(run.fingerprint()))
+                .map(now -> name + " is of " + RuntimeRevision.text(revision) + ", and has the fingerprint " + now
+                        + " in revision " + RuntimeRevision.LATEST);
     }
 
     private static String heading(RecordedRun run) {

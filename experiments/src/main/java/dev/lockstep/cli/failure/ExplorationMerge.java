@@ -7,6 +7,7 @@ import dev.lockstep.explore.HuntFile;
 import dev.lockstep.explore.HuntPlan;
 import dev.lockstep.explore.store.ShardedExploration;
 import dev.lockstep.node.Internal;
+import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.report.HuntReport;
 import dev.lockstep.store.LockstepVersion;
 import dev.lockstep.sweep.SweepFolder;
@@ -53,8 +54,12 @@ public final class ExplorationMerge {
         shards.versions().stream()
                 .filter(version -> !version.equals(LockstepVersion.current()))
                 .forEach(version -> messages.println("note: includes runs of lockstep " + version));
+        if (shards.revision() != RuntimeRevision.LATEST) {
+            messages.println("note: the runs are of " + RuntimeRevision.text(shards.revision()));
+        }
+        session.reportsRunsOf(shards.revision());
         shards.copyCorpora(out);
-        ExplorationStore store = new ExplorationStore(plan, out, shards::code);
+        ExplorationStore store = new ExplorationStore(plan, out, shards::code, shards.revision());
         for (Finding finding : shards.trail().hunt().findings()) {
             store.restore(finding.runs(), shards.stored(finding));
         }

@@ -19,6 +19,7 @@ import dev.lockstep.explore.HuntPlan;
 import dev.lockstep.explore.Pins;
 import dev.lockstep.explore.StartingPoint;
 import dev.lockstep.explore.StrategyName;
+import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.report.HuntReport;
 import dev.lockstep.report.HuntReport.Sequel;
@@ -149,7 +150,7 @@ public final class ExploreCommand extends Subcommand {
 
     private int explore(HuntPlan plan) {
         session.claimOutput(out);
-        ExplorationStore store = new ExplorationStore(plan, out, () -> ExploredCode.of(plan));
+        ExplorationStore store = new ExplorationStore(plan, out, () -> ExploredCode.of(plan), RuntimeRevision.LATEST);
         PrintStream messages = session.messages();
         messages.println("explore   scenario " + plan.scenario().name() + "   strategy "
                 + plan.strategy().name().toLowerCase(Locale.ROOT)
@@ -213,7 +214,7 @@ public final class ExploreCommand extends Subcommand {
     }
 
     private HuntPlan plan() {
-        Source source = Source.find(scenario, assignments, strategy == StrategyName.EXHAUSTIVE, out);
+        Source source = Source.find(scenario, assignments, strategy == StrategyName.EXHAUSTIVE);
         Duration time = budget == null ? null : OptionValues.duration("--budget", budget);
 
         boolean isExhaustive = strategy == StrategyName.EXHAUSTIVE;
@@ -252,14 +253,14 @@ public final class ExploreCommand extends Subcommand {
     private record Source(Scenario scenario, Pins pins) {
 
         /** Resolves a protocol name, an experiment name or a file, and applies the overrides. */
-        static Source find(String name, List<String> assignments, boolean isExhaustive, @Nullable Path out) {
+        static Source find(String name, List<String> assignments, boolean isExhaustive) {
             Optional<Protocol<?>> protocol = Protocols.all().stream()
                     .filter(known -> Suggestions.isSameName(known.name(), name))
                     .findFirst();
             if (protocol.isPresent() && Catalog.named(name).isEmpty()) {
                 String known = Protocols.named(name).name();
                 Scenario usual = isExhaustive ? StartingPoint.small(known) : StartingPoint.of(known);
-                ScenarioTree tree = HuntFile.resumedTree(out, ScenarioTree.of(usual), assignments);
+                ScenarioTree tree = ScenarioTree.of(usual);
                 Scenario assigned = tree.with(assignments).bind();
                 return new Source(assigned, Pins.of(assigned, assignments));
             }
@@ -268,7 +269,7 @@ public final class ExploreCommand extends Subcommand {
                         name, Protocols.all().stream().map(Protocol::name).toList());
             }
             CatalogEntry entry = ScenarioSource.find(name);
-            ScenarioTree tree = HuntFile.resumedTree(out, ScenarioSource.tree(entry), assignments);
+            ScenarioTree tree = ScenarioSource.tree(entry);
             Scenario changed = ScenarioSource.changed(entry, tree, assignments);
 
             boolean isFile = Catalog.named(name).isEmpty();

@@ -39,6 +39,7 @@ import picocli.CommandLine.Option;
             "  WORSE     a metric is more than 20%% worse than in the previous period",
             "  CHANGED   a metric without a better direction changed by more than 20%%",
             "  MISSING   20%% fewer runs report a metric; counts as WORSE",
+            "  REVISION  WORSE or CHANGED, but the simulator's behaviour has changed too",
             "",
             "Alerts affect the exit code only with --fail-on, which exits with 2 if it has nothing to examine."
         })
@@ -143,7 +144,10 @@ public final class HistoryTrendsCommand extends Subcommand {
                         + " has no comparable value in the previous period for " + String.join(", ", uncompared));
             }
         }
-        return ExitCode.HELD;
+        return trends.stream().anyMatch(Trend::endsAcrossRevisions)
+                ? ExitCode.noVerdict(
+                        "the latest runs differ from the previous ones, which are of another runtime revision", session)
+                : ExitCode.HELD;
     }
 
     /** Returns whether a {@code --fail-on} rule matches an alert for the latest period. Earlier periods are ignored. */
@@ -157,7 +161,7 @@ public final class HistoryTrendsCommand extends Subcommand {
                         .anyMatch(alert -> failOn.stream().anyMatch(rule -> rule.covers(alert.rule())));
     }
 
-    /** The values of {@code --fail-on}: a specific alert, or any alert. */
+    /** The values of {@code --fail-on}: a specific alert, or any that is about the system. */
     enum FailOn {
         ALERT,
         OUTLIERS,
@@ -167,7 +171,9 @@ public final class HistoryTrendsCommand extends Subcommand {
         MISSING;
 
         boolean covers(TrendAlert.Rule rule) {
-            return this == ALERT || name().equals(rule.name()) || (this == WORSE && rule == TrendAlert.Rule.MISSING);
+            return (this == ALERT && rule != TrendAlert.Rule.REVISION)
+                    || name().equals(rule.name())
+                    || (this == WORSE && rule == TrendAlert.Rule.MISSING);
         }
 
         @Override

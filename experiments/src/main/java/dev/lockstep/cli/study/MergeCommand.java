@@ -99,7 +99,10 @@ public final class MergeCommand extends Subcommand {
                     .forEach(text -> session.messages()
                             .println("note: --threshold replaces " + text + " of the shards, which is not evaluated"));
             session.claimOutput(out);
-            SweepExecution execution = shards.gating(bounds.metrics()).execution(out, session::status);
+            Thresholds own =
+                    Thresholds.parse(ofShards.stream().filter(texts::contains).toList(), plan.metrics());
+            SweepExecution execution =
+                    shards.gating(bounds.metrics(), own.metrics()).execution(out, session::status);
             SweepTask task = new SweepTask(execution, new GridOutput(execution, measures))
                     .evaluating(bounds)
                     .savingTo(out, false);

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.cli.CapturedOutput;
 import dev.lockstep.cli.Lockstep;
 import dev.lockstep.data.LockstepMapper;
-import dev.lockstep.node.RuntimeRevision;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -191,23 +190,6 @@ class BaselineCommandTest {
 
         Files.writeString(Path.of(suite), SUITE.replace("quick-echo", "fresh"));
         assertMistake("--suite must have a case of the baseline", "baseline", "compare", file, "--suite", suite);
-    }
-
-    @Test
-    void aBaselineIsComparedInItsRevisionUnlessTheSuiteSetsAnother() throws IOException {
-        Path file = folder.resolve("baseline.json");
-        execute("baseline", "save", file.toString(), "--suite", suite, "--seeds", "1");
-        Files.writeString(file, Files.readString(file).replaceAll("\"runtimeRevision\":\\d+", "\"runtimeRevision\":4"));
-
-        assertThat(execute("baseline", "compare", file.toString()).out)
-                .containsPattern("compared in the baseline's .*revision 4");
-        assertThat(execute("baseline", "compare", file.toString(), "--suite", suite).out)
-                .containsPattern("compared in the baseline's .*revision 4");
-
-        Files.writeString(
-                Path.of(suite), SUITE.replace("nodes: 3", "nodes: 3, runtimeRevision: " + RuntimeRevision.LATEST));
-        assertThat(execute("baseline", "compare", file.toString(), "--suite", suite).out)
-                .containsPattern("runtime .*4 in the baseline, .*" + RuntimeRevision.LATEST + " now");
     }
 
     @Test

@@ -72,20 +72,8 @@ record StoredRunCommand(@Nullable String command, String note) {
                         + stored.run().seed() + ".");
     }
 
-    /** Returns the scenario of a stored run, with its runtime revision if that is no longer the default. */
-    static Scenario scenarioOf(StoredRunResult stored) {
-        JsonNode fields = stored.scenario().deepCopy();
-        RunOrigin origin = stored.origin();
-        if (origin != null
-                && origin.runtimeRevision() != RuntimeRevision.LATEST
-                && fields instanceof ObjectNode object) {
-            object.put(ScenarioTree.REVISION, origin.runtimeRevision());
-        }
-        return ScenarioTree.ofStored(fields).bind();
-    }
-
     private static StoredRunCommand of(StoredRunResult stored, RunOrigin origin) {
-        Scenario scenario = scenarioOf(stored);
+        Scenario scenario = ScenarioTree.ofStored(stored.scenario()).bind();
         List<String> words = select(stored.run(), origin, fieldsOf(scenario)).orElse(null);
         if (words == null) {
             return origin.isOfExperiment() ? none("its experiment has changed") : byFile(stored);

@@ -17,6 +17,7 @@ import dev.lockstep.report.ScenarioBlock;
 import dev.lockstep.report.Summary;
 import dev.lockstep.report.TextTable;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.threshold.RunThreshold;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +31,7 @@ public final class StoredRunPage {
     /** Returns the page; {@code ofResult} builds that of the result from its scenario. */
     public static Page of(
             StoredRunResult stored, SessionRow session, SessionVerdict verdict, Function<Scenario, Page> ofResult) {
-        Scenario scenario = StoredRunCommand.scenarioOf(stored);
+        Scenario scenario = scenarioOf(stored);
         Page page = ofResult.apply(scenario);
         List<Section> sections = new ArrayList<>(page.sections());
         List<Block> first = new ArrayList<>(sections.get(0).blocks());
@@ -40,6 +41,13 @@ public final class StoredRunPage {
         sections.set(0, new Section(sections.get(0).heading(), first));
         sections.set(sections.size() - 1, new Section(Report.REPRODUCTION, repetition(stored, session, scenario)));
         return new Page(page.title(), page.subtitle(), sections);
+    }
+
+    /** Omits the revision, with which a scenario would note that it runs in the current one. The result has its own. */
+    private static Scenario scenarioOf(StoredRunResult stored) {
+        return ScenarioTree.ofStored(stored.scenario())
+                .with(List.of(ScenarioTree.REVISION + "=null"))
+                .bind();
     }
 
     /** A session can fail for what none of its results shows, such as a regression, so its verdict is stated too. */

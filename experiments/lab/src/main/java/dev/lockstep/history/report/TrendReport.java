@@ -88,6 +88,7 @@ public final class TrendReport {
                 alert.from() + ": " + percent(alert.value()) + " of the operations failed, more than "
                         + percent(alert.reference());
             case WORSE, CHANGED -> change(alert);
+            case REVISION -> change(alert) + ", across a change of the runtime revision";
             case MISSING ->
                 alert.from() + ": " + alert.measure() + " has a value in " + percent(alert.value())
                         + " of the runs, down from " + percent(alert.reference());

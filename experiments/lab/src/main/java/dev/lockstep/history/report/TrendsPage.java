@@ -2,6 +2,7 @@ package dev.lockstep.history.report;
 
 import dev.lockstep.history.Period;
 import dev.lockstep.history.Trend;
+import dev.lockstep.history.TrendAlert;
 import dev.lockstep.history.TrendPoint;
 import dev.lockstep.page.Block;
 import dev.lockstep.page.Chart;
@@ -69,11 +70,15 @@ public final class TrendsPage {
         if (trends.isEmpty()) {
             return new Verdict(Tone.PLAIN, "no run of the last " + ReportNumbers.counted(days, "day") + " matches");
         }
-        long alerting =
-                trends.stream().filter(trend -> !latestRules(trend).isEmpty()).count();
+        long alerting = trends.stream()
+                .map(TrendsPage::latestRules)
+                .filter(rules -> !rules.isEmpty() && !rules.equals(TrendAlert.Rule.REVISION.name()))
+                .count();
+        long across = trends.stream().filter(Trend::endsAcrossRevisions).count();
         return new Verdict(
-                alerting == 0 ? Tone.PLAIN : Tone.BAD,
-                "alerts in the latest period: " + alerting + " of " + ReportNumbers.counted(trends.size(), "trend"));
+                alerting > 0 ? Tone.BAD : across > 0 ? Tone.WARNING : Tone.PLAIN,
+                "alerts in the latest period: " + alerting + " of " + ReportNumbers.counted(trends.size(), "trend")
+                        + (across > 0 ? "; not compared across a change of the runtime revision: " + across : ""));
     }
 
     private static TextTable overview(List<Trend> trends) {
