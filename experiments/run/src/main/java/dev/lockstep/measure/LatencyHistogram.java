@@ -7,6 +7,7 @@ import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.node.Internal;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.function.Supplier;
 import java.util.zip.DataFormatException;
@@ -71,19 +72,18 @@ public final class LatencyHistogram {
         }
     }
 
-    /** Returns the serialized form, which {@link #parse} accepts. Equal histograms have equal serialized forms. */
+    /** Returns the serialized form, which {@link #parse} accepts. It is the same for equal histograms, given the same zlib. */
     public String text() {
-        // a parsed histogram may have another precision
-        Histogram fitting = new Histogram(Math.max(2, nanos.getMaxValue()), DIGITS);
-        fitting.add(nanos);
-        return text(new RecordedLatencies(fitting));
+        return text(recorded.get());
     }
 
     static String text(RecordedLatencies latencies) {
-        byte[] deflated = ZlibWriter.deflate(HistogramEncoder.encode(latencies));
-        ByteBuffer all = ByteBuffer.allocate(HEAD_BYTES + deflated.length);
-        all.putInt(COMPRESSED).putInt(deflated.length).put(deflated);
-        return Base64.getEncoder().encodeToString(all.array());
+        // the smallest histogram that holds them, so that the text depends only on the counts
+        Histogram fitting = new Histogram(Math.max(2, latencies.maxNanos()), DIGITS);
+        latencies.forEach(fitting::recordValueWithCount);
+        ByteBuffer bytes = ByteBuffer.allocate(fitting.getNeededByteBufferCapacity());
+        int length = fitting.encodeIntoCompressedByteBuffer(bytes);
+        return Base64.getEncoder().encodeToString(Arrays.copyOf(bytes.array(), length));
     }
 
     /** Returns the merge of this histogram and {@code other}. */

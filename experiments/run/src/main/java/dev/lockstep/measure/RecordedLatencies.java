@@ -64,10 +64,6 @@ final class RecordedLatencies {
         return countBefore(size);
     }
 
-    int buckets() {
-        return size;
-    }
-
     long minNanos() {
         return size == 0 ? 0 : nanos[0];
     }

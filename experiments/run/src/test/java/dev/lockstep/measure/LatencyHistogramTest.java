@@ -4,15 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.data.InvalidInputException;
-import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.zip.Inflater;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Tag;
-import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.LongRange;
 import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
@@ -61,42 +57,6 @@ class LatencyHistogramTest {
                 .isEqualTo(expected);
         // other languages' libraries know this beginning only
         assertThat(expected.text()).startsWith("HISTFAAA");
-    }
-
-    @Property(tries = 200, seed = "1")
-    void zlibReadsWhatIsWritten(@ForAll byte[] bytes, @ForAll @IntRange(max = 40) int doublings) throws Exception {
-        byte[] skewed = Arrays.copyOf(bytes, bytes.length + 1000 * doublings);
-        for (byte[] some : List.of(bytes, skewed)) {
-            Inflater inflater = new Inflater();
-            inflater.setInput(ZlibWriter.deflate(some));
-            byte[] read = new byte[some.length + 1];
-            assertThat(inflater.inflate(read)).isEqualTo(some.length);
-            assertThat(inflater.finished()).isTrue();
-            assertThat(Arrays.copyOf(read, some.length)).isEqualTo(some);
-            inflater.end();
-        }
-    }
-
-    /** Each byte is twice as frequent as the one before, or nearly so: Huffman's codes alone would be longer than zlib allows. */
-    @Test
-    void codesAreNeverTooLong() throws Exception {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        long one = 1;
-        long next = 1;
-        for (int value = 0; value < 24; value++) {
-            for (int i = 0; i < one; i++) {
-                bytes.write(value);
-            }
-            long sum = one + next;
-            one = next;
-            next = sum;
-        }
-        Inflater inflater = new Inflater();
-        inflater.setInput(ZlibWriter.deflate(bytes.toByteArray()));
-        byte[] read = new byte[bytes.size()];
-        inflater.inflate(read);
-        assertThat(read).isEqualTo(bytes.toByteArray());
-        inflater.end();
     }
 
     @Test

@@ -3,8 +3,6 @@ package dev.lockstep.measure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.random.Mix;
-import java.nio.ByteBuffer;
-import java.util.Arrays;
 import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,10 +47,6 @@ class LatencySampleTest {
             assertThat(recorded.countAbove(limit))
                     .isEqualTo(expected.getTotalCount() - expected.getCountBetweenValues(0, limit));
         }
-        Histogram fitting = new Histogram(Math.max(2, expected.getMaxValue()), Histograms.DIGITS);
-        fitting.add(expected);
-        ByteBuffer bytes = ByteBuffer.allocate(fitting.getNeededByteBufferCapacity());
-        int length = fitting.encodeIntoByteBuffer(bytes);
-        assertThat(HistogramEncoder.encode(recorded)).isEqualTo(Arrays.copyOf(bytes.array(), length));
+        assertThat(LatencyHistogram.parse(LatencyHistogram.text(recorded))).isEqualTo(LatencyHistogram.of(expected));
     }
 }
