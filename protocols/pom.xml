@@ -26,6 +26,10 @@
       <artifactId>sim-kernel</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.hdrhistogram</groupId>
+      <artifactId>HdrHistogram</artifactId>
+    </dependency>
+    <dependency>
       <groupId>dev.lockstep</groupId>
       <artifactId>sim-kernel</artifactId>
       <type>test-jar</type>

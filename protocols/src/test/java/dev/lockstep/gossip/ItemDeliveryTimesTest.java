@@ -7,6 +7,7 @@ import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.protocol.LowerBound;
 import java.util.Map;
 import java.util.TreeMap;
+import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
 
 class ItemDeliveryTimesTest {
@@ -22,13 +23,13 @@ class ItemDeliveryTimesTest {
             times.observe(node * SECOND, node, new Delivered(7));
         }
         assertThat(report(4))
-                .containsEntry("deliveryP50Seconds", 2.0)
-                .containsEntry("deliveryP99Seconds", LowerBound.when(true, 4))
+                .containsEntry("deliveryP50Seconds", bucketOf(2))
+                .containsEntry("deliveryP99Seconds", LowerBound.when(true, bucketOf(4)))
                 .containsEntry("reachedShare", 0.75);
         times.observe(5 * SECOND, 4, new NodeLifecycle.Crashed(DiskFate.WIPE));
         times.observe(6 * SECOND, 4, new Delivered(7));
         assertThat(report(9))
-                .containsEntry("deliveryP99Seconds", LowerBound.when(true, 5))
+                .containsEntry("deliveryP99Seconds", LowerBound.when(true, bucketOf(5)))
                 .containsEntry("reachedShare", 0.75);
     }
 
@@ -48,7 +49,7 @@ class ItemDeliveryTimesTest {
         for (int item = 1; item <= 3; item++) {
             times.observe(7 * SECOND, 0, new Delivered(item));
         }
-        assertThat(report(8)).containsEntry("deliveryP50Seconds", LowerBound.when(true, 1));
+        assertThat(report(8)).containsEntry("deliveryP50Seconds", LowerBound.when(true, bucketOf(1)));
 
         for (int item = 1; item <= 3; item++) {
             for (int node = 1; node < 5; node++) {
@@ -56,7 +57,7 @@ class ItemDeliveryTimesTest {
             }
         }
 
-        assertThat(report(10)).containsEntry("deliveryP50Seconds", 2.0);
+        assertThat(report(10)).containsEntry("deliveryP50Seconds", bucketOf(2));
     }
 
     @Test
@@ -73,5 +74,10 @@ class ItemDeliveryTimesTest {
         Map<String, Number> values = new TreeMap<>();
         times.report(seconds * SECOND, values::put);
         return values;
+    }
+
+    /** Returns the highest age that is equal to this one in three significant digits. */
+    private static double bucketOf(int seconds) {
+        return new Histogram(3).highestEquivalentValue(seconds * SECOND) / 1e9;
     }
 }

@@ -265,7 +265,7 @@ public final class RealTimeHost implements Host, AutoCloseable {
     /** Returns how late messages were delivered since measurement began. */
     public Lateness lateness() {
         confinement.requireAccess();
-        return router.lateness().summary();
+        return Lateness.of(router.lateness().copy());
     }
 
     /**
@@ -479,7 +479,7 @@ public final class RealTimeHost implements Host, AutoCloseable {
 
     private void beginMeasuring() {
         monitor.beginMeasuring();
-        router.lateness().clear();
+        router.lateness().reset();
         handles.forEach(NodeHandle::beginMeasuring);
     }
 

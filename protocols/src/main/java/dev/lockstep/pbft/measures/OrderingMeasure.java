@@ -8,6 +8,7 @@ import dev.lockstep.pbft.Quorums;
 import dev.lockstep.pbft.SequenceTable;
 import dev.lockstep.protocol.Measure;
 import java.util.List;
+import org.HdrHistogram.Histogram;
 
 /**
  * Measures normal-case operation: the messages per batch in each phase, compared with the expected counts, and the
@@ -27,7 +28,7 @@ public final class OrderingMeasure implements Measure {
     private final SequenceTable proposedNanos = new SequenceTable();
     private final SequenceTable views = new SequenceTable();
     private final SequenceTable commits = new SequenceTable();
-    private final DurationHistogram latencies = new DurationHistogram();
+    private final Histogram latencies = new Histogram(3);
     private long batches;
     private long requests;
     private long largestBatch;
@@ -99,7 +100,7 @@ public final class OrderingMeasure implements Measure {
         commits.set(sequence, count);
         if (count == quorums.quorum()) {
             committed++;
-            latencies.add(timeNanos + 1 - proposedNanos.get(sequence));
+            latencies.recordValue(Math.max(0, timeNanos + 1 - proposedNanos.get(sequence)));
         }
     }
 
@@ -120,9 +121,10 @@ public final class OrderingMeasure implements Measure {
         put(report, "prePrepares", PbftEvent.MessageKind.PRE_PREPARE, others);
         put(report, "prepares", PbftEvent.MessageKind.PREPARE, (long) others * others);
         put(report, "commits", PbftEvent.MessageKind.COMMIT, (long) quorums.replicas() * others);
-        report.putIf(!latencies.isEmpty(), "commitLatencyMillisMean", latencies.meanNanos() / NANOS_PER_MILLI);
-        report.putIf(!latencies.isEmpty(), "commitLatencyMillisP50", latencies.percentileNanos(0.5) / NANOS_PER_MILLI);
-        report.putIf(!latencies.isEmpty(), "commitLatencyMillisP99", latencies.percentileNanos(0.99) / NANOS_PER_MILLI);
+        boolean hasLatencies = latencies.getTotalCount() > 0;
+        report.putIf(hasLatencies, "commitLatencyMillisMean", latencies.getMean() / NANOS_PER_MILLI);
+        report.putIf(hasLatencies, "commitLatencyMillisP50", latencies.getValueAtPercentile(50) / NANOS_PER_MILLI);
+        report.putIf(hasLatencies, "commitLatencyMillisP99", latencies.getValueAtPercentile(99) / NANOS_PER_MILLI);
         report.put(CLIENT_RETRIES, clientRetries);
         report.putRatio(BATCHES_CUT, (double) cuts, batches);
         report.putRatio(WINDOW_FULL, (double) withheld, batches);
