@@ -5,8 +5,12 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import org.objectweb.asm.tree.AnnotationNode;
+import org.objectweb.asm.tree.MethodNode;
 
 /**
  * Finds the attributes of {@link Simulated} that a parameter spells out. Reflection does not distinguish {@code liveness = false}
@@ -26,13 +30,27 @@ final class WrittenAttributes {
             return file == null
                     ? Optional.empty()
                     : ClassFile.read(file.readAllBytes()).methods().stream()
-                            .filter(member -> signature.equals(member.name() + member.descriptor()))
-                            .flatMap(member -> member.parameterAnnotations().stream())
-                            .skip(parameter)
+                            .filter(member -> signature.equals(member.name + member.desc))
+                            .flatMap(member -> annotations(member, parameter).stream())
+                            .filter(annotation -> annotation.desc.equals(Simulated.class.descriptorString()))
                             .findFirst()
-                            .map(annotations -> annotations.get(Simulated.class.descriptorString()));
+                            .map(WrittenAttributes::names);
         } catch (IOException unreadable) {
             return Optional.empty();
         }
+    }
+
+    private static List<AnnotationNode> annotations(MethodNode method, int parameter) {
+        List<AnnotationNode>[] all = method.visibleParameterAnnotations;
+        return all == null || all[parameter] == null ? List.of() : all[parameter];
+    }
+
+    private static Set<String> names(AnnotationNode annotation) {
+        Set<String> names = new TreeSet<>();
+        // names and values alternate
+        for (int i = 0; annotation.values != null && i < annotation.values.size(); i += 2) {
+            names.add((String) annotation.values.get(i));
+        }
+        return names;
     }
 }

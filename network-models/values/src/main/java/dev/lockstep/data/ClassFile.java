@@ -6,13 +6,15 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.MethodNode;
 
 /**
  * The names in a class file (JVMS chapter 4). Reading them neither loads nor initializes the class. Class names are in
@@ -23,7 +25,7 @@ import java.util.TreeSet;
  * @param used the classes whose fields, methods or constructors it refers to
  * @param strings its string constants
  * @param texts all strings in the constant pool, including names and descriptors
- * @param methods the methods that it declares
+ * @param methods the methods that it declares, without their code
  */
 @Internal
 public record ClassFile(
@@ -35,27 +37,17 @@ public record ClassFile(
         List<String> strings,
         List<String> texts,
         List<String> enumConstants,
-        List<Member> methods) {
+        List<MethodNode> methods) {
 
+    // JVMS §4.4
     private static final int UTF8 = 1;
-    private static final int LONG = 5;
-    private static final int DOUBLE = 6;
     private static final int CLASS = 7;
     private static final int STRING = 8;
     private static final int FIELD = 9;
     private static final int METHOD = 10;
     private static final int INTERFACE_METHOD = 11;
-    private static final int ACC_ABSTRACT = 0x400;
-    private static final int ACC_ENUM = 0x4000;
 
-    /**
-     * A field or method.
-     *
-     * @param parameterAnnotations for each parameter, the names of the elements that its annotations spell out, by the descriptor of
-     *     the annotation. Empty if no parameter has an annotation that is visible at run time
-     */
-    public record Member(
-            int flags, String name, String descriptor, List<Map<String, Set<String>>> parameterAnnotations) {}
+    private static final int MAJOR_VERSION_OFFSET = 6;
 
     /** Reads the file of a loaded class. Empty if it has none, like a generated class. */
     public static Optional<ClassFile> of(Class<?> type) {
@@ -68,30 +60,53 @@ public record ClassFile(
 
     /** Parses a class file of any version. */
     public static ClassFile read(byte[] bytes) throws IOException {
-        DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
-        // the magic number and the version
-        in.skipNBytes(8);
-        Pool pool = new Pool(in);
-        boolean isAbstract = (in.readUnsignedShort() & ACC_ABSTRACT) != 0;
-        String name = pool.text(in.readUnsignedShort());
-        List<String> supertypes = new ArrayList<>(List.of(pool.text(in.readUnsignedShort())));
-        for (int left = in.readUnsignedShort(); left > 0; left--) {
-            supertypes.add(pool.text(in.readUnsignedShort()));
+        try {
+            // ASM rejects the version of a JDK that is newer than itself, although the names are stored in the same way
+            return read(ByteBuffer.wrap(bytes.clone()).putShort(MAJOR_VERSION_OFFSET, (short) Opcodes.V1_8));
+        } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+            throw new IOException("malformed class file", e);
         }
-        List<String> enumConstants = members(in, pool).stream()
-                .filter(field -> (field.flags & ACC_ENUM) != 0)
-                .map(Member::name)
+    }
+
+    private static ClassFile read(ByteBuffer bytes) throws IOException {
+        ClassReader reader = new ClassReader(bytes.array());
+        List<String> mentioned = new ArrayList<>();
+        List<String> used = new ArrayList<>();
+        List<String> strings = new ArrayList<>();
+        List<String> texts = new ArrayList<>();
+        char[] buffer = new char[reader.getMaxStringLength()];
+        for (int i = 1; i < reader.getItemCount(); i++) {
+            int offset = reader.getItem(i);
+            // the item after a long or a double is unused
+            switch (offset == 0 ? 0 : reader.readByte(offset - 1)) {
+                case CLASS -> mentioned.add(reader.readUTF8(offset, buffer));
+                case FIELD, METHOD, INTERFACE_METHOD -> used.add(reader.readClass(offset, buffer));
+                case STRING -> strings.add(reader.readUTF8(offset, buffer));
+                case UTF8 ->
+                    texts.add(new DataInputStream(new ByteArrayInputStream(bytes.array(), offset, bytes.limit()))
+                            .readUTF());
+                default -> {}
+            }
+        }
+        List<String> supertypes = new ArrayList<>(List.of(Objects.toString(reader.getSuperName(), "")));
+        supertypes.addAll(List.of(reader.getInterfaces()));
+        ClassNode outline = new ClassNode();
+        reader.accept(outline, ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG);
+        List<String> enumConstants = outline.fields.stream()
+                .filter(field -> (field.access & Opcodes.ACC_ENUM) != 0)
+                .map(field -> field.name)
                 .toList();
+        boolean isAbstract = (reader.getAccess() & Opcodes.ACC_ABSTRACT) != 0;
         return new ClassFile(
-                name,
+                reader.getClassName(),
                 isAbstract,
                 supertypes,
-                pool.texts(CLASS, CLASS),
-                pool.texts(FIELD, INTERFACE_METHOD),
-                pool.texts(STRING, STRING),
-                pool.texts(UTF8, UTF8),
+                mentioned,
+                used,
+                strings,
+                texts,
                 enumConstants,
-                members(in, pool));
+                outline.methods);
     }
 
     /** Returns whether the class itself declares a method with this name. */
@@ -106,113 +121,5 @@ public record ClassFile(
             start++;
         }
         return name.substring(start);
-    }
-
-    /** Reads the table of fields or methods. */
-    private static List<Member> members(DataInputStream in, Pool pool) throws IOException {
-        List<Member> members = new ArrayList<>();
-        for (int left = in.readUnsignedShort(); left > 0; left--) {
-            int flags = in.readUnsignedShort();
-            String name = pool.text(in.readUnsignedShort());
-            String descriptor = pool.text(in.readUnsignedShort());
-            List<Map<String, Set<String>>> annotations = List.of();
-            for (int attributes = in.readUnsignedShort(); attributes > 0; attributes--) {
-                String attribute = pool.text(in.readUnsignedShort());
-                int length = in.readInt();
-                if (attribute.equals("RuntimeVisibleParameterAnnotations")) {
-                    annotations = parameterAnnotations(in, pool);
-                } else {
-                    in.skipNBytes(length);
-                }
-            }
-            members.add(new Member(flags, name, descriptor, annotations));
-        }
-        return members;
-    }
-
-    // JVMS §4.7.18
-    private static List<Map<String, Set<String>>> parameterAnnotations(DataInputStream in, Pool pool)
-            throws IOException {
-        List<Map<String, Set<String>>> parameters = new ArrayList<>();
-        for (int left = in.readUnsignedByte(); left > 0; left--) {
-            Map<String, Set<String>> byType = new TreeMap<>();
-            for (int annotations = in.readUnsignedShort(); annotations > 0; annotations--) {
-                byType.put(pool.text(in.readUnsignedShort()), elementNames(in, pool));
-            }
-            parameters.add(byType);
-        }
-        return parameters;
-    }
-
-    private static Set<String> elementNames(DataInputStream in, Pool pool) throws IOException {
-        Set<String> names = new TreeSet<>();
-        for (int pairs = in.readUnsignedShort(); pairs > 0; pairs--) {
-            names.add(pool.text(in.readUnsignedShort()));
-            skipValue(in, pool);
-        }
-        return names;
-    }
-
-    private static void skipValue(DataInputStream in, Pool pool) throws IOException {
-        int tag = in.readUnsignedByte();
-        int operand = in.readUnsignedShort();
-        if (tag == 'e') {
-            in.skipNBytes(2);
-        } else if (tag == '@') {
-            elementNames(in, pool);
-        } else if (tag == '[') {
-            for (int element = 0; element < operand; element++) {
-                skipValue(in, pool);
-            }
-        }
-    }
-
-    /** The constant pool. For an entry that refers to other entries, only the first reference is stored. */
-    private static final class Pool {
-
-        private final int[] tags;
-        private final int[] references;
-        private final String[] texts;
-
-        Pool(DataInputStream in) throws IOException {
-            tags = new int[in.readUnsignedShort()];
-            references = new int[tags.length];
-            texts = new String[tags.length];
-            texts[0] = "";
-            for (int i = 1; i < tags.length; i += tags[i] == LONG || tags[i] == DOUBLE ? 2 : 1) {
-                tags[i] = in.readUnsignedByte();
-                if (tags[i] == UTF8) {
-                    texts[i] = in.readUTF();
-                } else {
-                    references[i] = in.readUnsignedShort();
-                    in.skipNBytes(size(tags[i]) - 2);
-                }
-            }
-        }
-
-        private static int size(int tag) throws IOException {
-            return switch (tag) {
-                case CLASS, STRING, 16, 19, 20 -> 2;
-                case 15 -> 3;
-                case FIELD, METHOD, INTERFACE_METHOD, 3, 4, 12, 17, 18 -> 4;
-                case LONG, DOUBLE -> 8;
-                default -> throw new IOException("unknown constant pool tag " + tag);
-            };
-        }
-
-        /** Returns the string of an entry: its value, or the name of its class. */
-        String text(int index) {
-            return texts[index] != null ? texts[index] : text(references[index]);
-        }
-
-        List<String> texts(int firstTag, int lastTag) {
-            List<String> found = new ArrayList<>();
-            for (int i = 1; i < tags.length; i++) {
-                if (tags[i] >= firstTag && tags[i] <= lastTag) {
-                    found.add(text(i));
-                }
-            }
-            return found;
-        }
     }
 }
