@@ -142,6 +142,7 @@
     <cloudsimplus.version>8.5.7</cloudsimplus.version>
     <commons-jexl3.version>3.7.1</commons-jexl3.version>
     <commons-math3.version>3.6.1</commons-math3.version>
+    <commons-text.version>1.15.0</commons-text.version>
     <duckdb.version>1.5.5.0</duckdb.version>
     <ecj.version>3.45.0</ecj.version>
     <echarts.version>5.5.0</echarts.version>

@@ -239,15 +239,15 @@ final class HelpTopics {
         for (Map.Entry<List<String>, Set<String>> meaning : titles.entrySet()) {
             text.add("");
             if (!meaning.getValue().equals(previous)) {
-                text.addAll(ListCommand.wrap("", "  ", String.join(", ", meaning.getValue())));
+                text.addAll(ListCommand.wrap("", 2, String.join(", ", meaning.getValue())));
             }
-            meaning.getKey().forEach(line -> text.addAll(ListCommand.wrap("  ", "    ", line)));
+            meaning.getKey().forEach(line -> text.addAll(ListCommand.wrap("  ", 4, line)));
             previous = meaning.getValue();
         }
         if (!others.isEmpty()) {
             List<String> named = others.stream().distinct().limit(MAX_NAMED).toList();
             text.add("");
-            text.addAll(ListCommand.wrap("See also: ", "  ", String.join(", ", named)));
+            text.addAll(ListCommand.wrap("See also: ", 2, String.join(", ", named)));
         }
         return text.subList(1, text.size());
     }

@@ -8,6 +8,7 @@ import dev.lockstep.data.Suggestions;
 import dev.lockstep.protocol.ByzantineBehaviour;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.report.MetricReference;
+import dev.lockstep.report.Wrapping;
 import dev.lockstep.scenario.Catalog;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.ScenarioSchema;
@@ -99,26 +100,12 @@ final class ListCommand extends Subcommand {
     /** Prints the name and wraps the description within its column. */
     private static void printRow(Item item, int nameWidth, PrintStream out) {
         String name = "  " + item.name() + " ".repeat(nameWidth - item.name().length() + 2);
-        wrap(name, " ".repeat(name.length()), item.description()).forEach(out::println);
+        wrap(name, name.length(), item.description()).forEach(out::println);
     }
 
-    /** Wraps text at the width of help texts, after {@code start} in the first line and {@code indent} in the others. */
-    static List<String> wrap(String start, String indent, String text) {
-        List<String> lines = new ArrayList<>();
-        StringBuilder line = new StringBuilder(start);
-        String space = "";
-        for (String word : text.strip().split("\\s+", -1)) {
-            if (!space.isEmpty() && line.length() + 1 + word.length() > Lockstep.WIDTH) {
-                lines.add(line.toString());
-                line = new StringBuilder(indent);
-            } else {
-                line.append(space);
-            }
-            line.append(word);
-            space = " ";
-        }
-        lines.add(line.toString());
-        return lines;
+    /** Wraps text after {@code start}, and indents the later lines. */
+    static List<String> wrap(String start, int indent, String text) {
+        return Wrapping.of(start + text.strip().replaceAll("\\s+", " "), indent);
     }
 
     static List<Item> items(Topic topic) {

@@ -100,7 +100,10 @@ public final class TextWriter {
         return lines;
     }
 
-    /** Breaks lines at spaces, or else after a dot between letters, or within a word that is wider than the column. */
+    /**
+     * Breaks lines at spaces, or else after a dot between letters, or within a word that is wider than the column. Commons Text cannot
+     * prefer one kind of break to another, and would split a path such as {@code network.loss} anywhere.
+     */
     private static List<String> wrapped(String text, int width) {
         List<String> lines = new ArrayList<>();
         for (String line : text.split("\r\n?|\n", -1)) {

@@ -1,13 +1,15 @@
 package dev.lockstep.report;
 
 import com.google.common.base.Strings;
-import java.util.ArrayList;
+import dev.lockstep.node.Internal;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.commons.text.WordUtils;
 
 /** Breaks lines at the width of a screen. */
-final class Wrapping {
+@Internal
+public final class Wrapping {
 
     static final int WIDTH = 100;
     private static final int LABEL_WIDTH = 13;
@@ -15,6 +17,9 @@ final class Wrapping {
     /** The label of a note, or one that is padded with spaces. */
     private static final Pattern LABEL =
             Pattern.compile("(note|warning): |(?=.{" + (LABEL_WIDTH - 1) + "} \\S)(\\S+( \\S+)?)? {2,}");
+
+    /** A line break between the two halves of a character. */
+    private static final Pattern SPLIT_PAIR = Pattern.compile("\\n(\\p{Cs})");
 
     private Wrapping() {}
 
@@ -35,16 +40,14 @@ final class Wrapping {
     }
 
     /** Like {@link #of(String)}, with the indentation of the later lines. */
-    static List<String> of(String line, int indent) {
-        List<String> lines = new ArrayList<>();
-        String rest = oneLine(line).stripTrailing();
-        while (rest.length() > WIDTH) {
-            int space = rest.lastIndexOf(' ', WIDTH);
-            int end = space > LABEL_WIDTH ? space : WIDTH - (Character.isLowSurrogate(rest.charAt(WIDTH)) ? 1 : 0);
-            lines.add(rest.substring(0, end).stripTrailing());
-            rest = " ".repeat(indent) + rest.substring(end).stripLeading();
+    public static List<String> of(String line, int indent) {
+        String text = oneLine(line).stripTrailing();
+        if (text.length() <= WIDTH) {
+            return List.of(text);
         }
-        lines.add(rest);
-        return lines;
+        // breaking only after a word keeps the padding of the first line
+        String broken = WordUtils.wrap(text.substring(indent), WIDTH - indent, "\n", true, "(?<=\\S) ");
+        String body = SPLIT_PAIR.matcher(broken).replaceAll("$1\n").replaceAll("\n *", "\n" + " ".repeat(indent));
+        return (text.substring(0, indent) + body).lines().toList();
     }
 }

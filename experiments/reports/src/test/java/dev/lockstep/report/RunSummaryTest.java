@@ -120,6 +120,13 @@ class RunSummaryTest {
     }
 
     @Test
+    void wrappingKeepsPaddingAndWholeCharacters() {
+        assertThat(Wrapping.of("    a  " + "word ".repeat(20)).get(0)).startsWith("    a  word");
+        assertThat(Wrapping.of("x".repeat(99) + "\uD83D\uDE00y"))
+                .containsExactly("x".repeat(99) + "\uD83D\uDE00", "  y");
+    }
+
+    @Test
     void textWithLineBreaksOrWithoutSpacesIsWrapped() {
         assertThat(Wrapping.of("a\n\tb")).containsExactly("a b");
         assertThat(Wrapping.of("x".repeat(150))).containsExactly("x".repeat(100), "  " + "x".repeat(50));

@@ -4,7 +4,9 @@ import dev.lockstep.node.Internal;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import org.apache.commons.text.similarity.LevenshteinDistance;
 
 /** Suggests corrections for misspelled names. */
 public final class Suggestions {
@@ -27,7 +29,7 @@ public final class Suggestions {
         String closest = "";
         int best = 1 + name.length() / 3;
         for (String candidate : known) {
-            int distance = isSameName(name, candidate) ? 0 : EditDistance.between(name, candidate);
+            int distance = isSameName(name, candidate) ? 0 : editDistance(name, candidate);
             if (distance <= best) {
                 best = distance - 1;
                 closest = candidate;
@@ -48,12 +50,17 @@ public final class Suggestions {
     /** Returns whether two names differ only in style, in one character, or in the order of two. That is stricter than {@link #closest}. */
     @Internal
     public static boolean isMisspelling(String one, String other) {
-        int distance = EditDistance.between(bare(one), bare(other));
+        int distance = editDistance(bare(one), bare(other));
         return distance <= 1
                 || (distance == 2
                         && Arrays.equals(
                                 bare(one).chars().sorted().toArray(),
                                 bare(other).chars().sorted().toArray()));
+    }
+
+    private static int editDistance(String one, String other) {
+        return LevenshteinDistance.getDefaultInstance()
+                .apply(one.toLowerCase(Locale.ROOT), other.toLowerCase(Locale.ROOT));
     }
 
     private static String bare(String name) {
@@ -84,7 +91,7 @@ public final class Suggestions {
     public static List<String> nearest(String name, List<String> known, int count) {
         return known.stream()
                 .sorted(Comparator.comparingDouble(
-                        one -> (double) EditDistance.between(name, one) / Math.max(name.length(), one.length())))
+                        one -> (double) editDistance(name, one) / Math.max(name.length(), one.length())))
                 .limit(count)
                 .toList();
     }
