@@ -13,6 +13,7 @@ public final class CsvCells {
     /** Matches the start of an escaped cell; group 1 is its replacement. Valid in Java and in DuckDB. */
     public static final String ESCAPED_START = "^'(" + FORMULA_START + ")";
 
+    private static final Pattern LINE_BREAK = Pattern.compile("\\R");
     private static final Pattern FORMULA = Pattern.compile(FORMULA_START);
     private static final Pattern ESCAPED = Pattern.compile(ESCAPED_START);
     private static final Pattern NEGATIVE_NUMBER = Pattern.compile("-(\\d+(\\.\\d*)?|\\.\\d+)([eE][-+]?\\d+)?");
@@ -21,7 +22,7 @@ public final class CsvCells {
 
     /** Escapes a string, before CSV quoting. Line breaks become spaces, because each row must be one line. */
     static String encode(String text) {
-        String line = text.replaceAll("\\R", " ");
+        String line = LINE_BREAK.matcher(text).replaceAll(" ");
         boolean isFormula = FORMULA.matcher(line).lookingAt()
                 && !NEGATIVE_NUMBER.matcher(line).matches();
         return isFormula ? "'" + line : line;

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CsvFile implements AutoCloseable {
 
-    private static final ObjectWriter WRITER = CsvMapper.builder(CsvFactory.builder()
+    static final ObjectWriter WRITER = CsvMapper.builder(CsvFactory.builder()
                     // Quote only where necessary; by default, Jackson quotes every long string.
                     .enable(CsvGenerator.Feature.STRICT_CHECK_FOR_QUOTING)
                     // Produces the same digits on every JDK.

@@ -191,7 +191,8 @@ public final class EventExport implements AutoCloseable {
         @Override
         public void end(long endNanos, long windowFromNanos) {
             try {
-                Objects.requireNonNull(output).writer.close();
+                Objects.requireNonNull(output).rows.flush();
+                output.writer.close();
             } catch (IOException e) {
                 throw unwritable(e);
             }
