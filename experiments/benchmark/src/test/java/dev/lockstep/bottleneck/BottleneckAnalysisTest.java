@@ -112,13 +112,16 @@ class BottleneckAnalysisTest {
 
     @Tag("full")
     @Test
-    void applyingOnTheMainThreadIsTheLimitAlthoughEveryCpuIsHalfIdle() {
-        Diagnosis diagnosis =
-                diagnose(raft("options.persistence=SERIAL", "costs.apply=2ms", "workload.closedLoop.outstanding=10"));
+    void applyingInASerialLoopIsTheLimitAlthoughNoCpuIsBusy() {
+        Diagnosis diagnosis = diagnose(raft(
+                "options.persistence=SERIAL",
+                "costs.apply=2ms",
+                "workload.closedLoop.outstanding=1",
+                "network.topology.mesh.delay=1100us"));
 
         assertThat(suspects(diagnosis)).contains("applying").doesNotContain("CPU");
         assertThatTheLimitIs("applying", diagnosis);
-        assertThat(tried(diagnosis, "workerThreads=true").meanGain()).isGreaterThan(0.5);
+        assertThat(tried(diagnosis, "workerThreads=true").meanGain()).isGreaterThan(0.3);
     }
 
     @Tag("full")

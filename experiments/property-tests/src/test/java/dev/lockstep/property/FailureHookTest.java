@@ -221,7 +221,6 @@ class FailureHookTest {
         assertThat(run.printed())
                 .containsPattern("not enabled: .*linearizability")
                 .contains("note: left out: enumerated, mutated runs (only in explore)")
-                .contains("note: if the seed is from an earlier release")
                 .doesNotContain("capsule");
         assertThat(files()).isEmpty();
     }

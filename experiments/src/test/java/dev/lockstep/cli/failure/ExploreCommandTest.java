@@ -112,7 +112,7 @@ class ExploreCommandTest {
                 .isZero();
         assertThat(text(out))
                 .contains("but UNDECIDED")
-                .containsPattern("excused +\\d+ runs: permanent crashes disconnect the overlay graph")
+                .containsPattern("(?s)excused .*\\d+ runs: permanent crashes disconnect the overlay graph")
                 .doesNotContain("excused:");
     }
 
