@@ -64,7 +64,7 @@ public final class GossipLifeguard implements CatalogEntry {
         SwimOptions memberlist = SwimOptions.DEFAULTS.withGossip(Gossip.MEMBERLIST);
         return swim.toBuilder()
                 .name(name())
-                .description(CatalogEntries.description(this))
+                .description(description())
                 .nodes(128)
                 .options(memberlist.withSuspicion(memberlist.suspicion(), SUSPICION_MULTIPLIER))
                 .network(swim.network().withLoss(0))

@@ -37,38 +37,6 @@ public record QueueingRow(
         double inSystem,
         double rateTimesLatency) {
 
-    /** Creates a row with {@code isLongEnough} set to true. */
-    public QueueingRow(
-            String law,
-            double load,
-            long operations,
-            double expectedWaitMillis,
-            boolean isBound,
-            double waitMillis,
-            double lowMillis,
-            double highMillis,
-            boolean inputAsPlanned,
-            double expectedLoss,
-            double loss,
-            double inSystem,
-            double rateTimesLatency) {
-        this(
-                law,
-                load,
-                operations,
-                expectedWaitMillis,
-                isBound,
-                waitMillis,
-                lowMillis,
-                highMillis,
-                inputAsPlanned,
-                true,
-                expectedLoss,
-                loss,
-                inSystem,
-                rateTimesLatency);
-    }
-
     /** The kernel's and the clients' counts differ by operations in flight at the end, and by histogram rounding. */
     private static final double LITTLE_TOLERANCE = 0.002;
 

@@ -44,11 +44,6 @@ public final class CommandLines {
         return withProtocols(words);
     }
 
-    /** Returns the command that replays a capsule whose protocol is only on the test class path. */
-    public static String replayWithTests(Path capsule) {
-        return CommandForm.forTests(List.of(REPLAY, CommandForm.operand(capsule.toString())));
-    }
-
     /** Returns the command with these arguments, without adding {@code --with} and without the values of ignored settings. */
     @Internal
     public static String of(List<String> words) {

@@ -14,6 +14,7 @@ import dev.lockstep.experiment.RealThreads;
 import dev.lockstep.experiment.Scorecard;
 import dev.lockstep.experiment.StudyResult;
 import dev.lockstep.experiment.TuningExperiment;
+import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.Metrics;
 import dev.lockstep.property.Exploration;
 import dev.lockstep.property.LockstepDomain;
@@ -249,7 +250,7 @@ final class JavaCalls {
     }
 
     private static Thresholds thresholds(Subject subject) {
-        return Thresholds.parse(List.of(subject.bound()), List.of());
+        return Thresholds.parse(List.of(subject.bound()), MetricRegistry.common());
     }
 
     static final class AnySeed {

@@ -53,7 +53,7 @@ class SwimUnderFaultsTest {
 
     @Test
     void aHopThatIsTooLongForThePingTimeoutIsRefused() {
-        Checks checks = new Checks(true, null, null, false, Duration.ofMillis(300));
+        Checks checks = new Checks(true, null, null, false, Duration.ofMillis(300), null, null, null);
         assertThatThrownBy(() -> new GossipSwimUnderFaults()
                         .scenario().toBuilder().checks(checks).build())
                 .hasMessage("options.pingTimeout=500ms must be at least twice checks.synchronousHop=300ms,"

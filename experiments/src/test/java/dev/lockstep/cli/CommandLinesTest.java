@@ -2,6 +2,7 @@ package dev.lockstep.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.store.CommandForm;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -17,7 +18,7 @@ class CommandLinesTest {
 
     @Test
     void aProtocolAmongTheTestClassesIsLoadedForTheReplay() {
-        assertThat(CommandLines.replayWithTests(Path.of("c.json")))
+        assertThat(CommandForm.forTests(List.of("replay", "c.json")))
                 .matches(".*lockstep\"? --with .*test-classes\"? --with .*classes.* replay c.json");
     }
 

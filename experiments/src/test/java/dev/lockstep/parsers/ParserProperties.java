@@ -10,6 +10,7 @@ import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.sweep.InvalidSweepException;
@@ -90,7 +91,7 @@ class ParserProperties {
 
     @Property(seed = SEED)
     void aThresholdIsAcceptedOrRejected(@ForAll("thresholds") String text) {
-        isAccepted(() -> Thresholds.parse(List.of(text), List.of()));
+        isAccepted(() -> Thresholds.parse(List.of(text), MetricRegistry.common()));
     }
 
     @Provide

@@ -44,7 +44,8 @@ record Exploring(StrategyName strategy, @Nullable RunFamily omitted) implements 
                 EnumSet.of(StrategyName.GUIDED, StrategyName.MIXED, StrategyName.SHORT)
                                 .contains(strategy)
                         ? List.of()
-                        : null);
+                        : null,
+                null);
         return new Session(plan, omitted, budget, stopsAtFailure).run();
     }
 

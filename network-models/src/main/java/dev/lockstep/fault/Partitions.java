@@ -30,14 +30,6 @@ public final class Partitions {
         return groups(at, lasts, List.of(range(0, majority), range(majority, cluster.replicas())));
     }
 
-    /** Separates one replica from all others. */
-    public static LinkFault.Partition isolate(Cluster cluster, int node, Duration at, Duration lasts) {
-        List<NodeTarget> others = range(0, cluster.replicas()).stream()
-                .filter(other -> other.id() != node)
-                .toList();
-        return groups(at, lasts, List.of(List.of(NodeTarget.node(node)), others));
-    }
-
     /** Splits the replicas into two halves that are connected only through the middle replica. */
     public static LinkFault.Partition bridge(Cluster cluster, Duration at, Duration lasts) {
         int middle = cluster.replicas() / 2;

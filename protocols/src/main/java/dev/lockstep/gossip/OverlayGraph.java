@@ -53,18 +53,13 @@ public record OverlayGraph(
         }
     }
 
-    /** Creates a graph whose format is detected. */
-    public OverlayGraph(Shape shape, int degree, double rewiring, long seed, @Nullable String edgeList) {
-        this(shape, degree, rewiring, seed, edgeList, null);
-    }
-
     /** Returns a generated graph with degree 4, rewiring 0.1 and seed 1. */
     public static OverlayGraph of(Shape shape) {
         return of(shape, null);
     }
 
     private static OverlayGraph of(Shape shape, @Nullable String edgeList) {
-        return new OverlayGraph(shape, 4, 0.1, 1, edgeList);
+        return new OverlayGraph(shape, 4, 0.1, 1, edgeList, null);
     }
 
     /** Returns the graph that the text of an edge list describes. */

@@ -41,11 +41,6 @@ public final class Configurations {
         return entryAsOf(index).configuration;
     }
 
-    /** Returns the index of the entry or snapshot that {@link #asOf} comes from. */
-    public long indexAsOf(long index) {
-        return entryAsOf(index).index;
-    }
-
     /**
      * Returns whether a server is a voter in the last committed configuration or in any later one. Until a later
      * configuration commits, such a server may be the only one that can win an election (dissertation 4.2.2, Figure

@@ -95,7 +95,13 @@ public record RaftOptions(
             Duration.ZERO,
             MembershipOptions.DEFAULTS,
             // A new cluster.
-            InitialState.NONE);
+            InitialState.NONE,
+            false,
+            List.of(),
+            RequestOptions.DEFAULTS,
+            List.of(),
+            QuiescenceOptions.DEFAULTS,
+            GuardOptions.NONE);
 
     /**
      * Validates the options.
@@ -134,47 +140,6 @@ public record RaftOptions(
             throw new IllegalArgumentException(
                     "leaderPriorities=" + leaderPriorities + " must be empty unless elections.leadershipTransfer=true");
         }
-    }
-
-    /**
-     * Creates options with continuous timers, no leader priorities, no witnesses and {@link RequestOptions#DEFAULTS}.
-     */
-    public RaftOptions(
-            Duration electionTimeoutMin,
-            Duration electionTimeoutMax,
-            Duration heartbeatInterval,
-            ElectionOptions elections,
-            Persistence persistence,
-            ReplicationOptions replication,
-            SnapshotOptions snapshots,
-            SessionOptions sessions,
-            ReadOptions reads,
-            Duration retryTimeout,
-            Duration searchInterval,
-            Duration giveUpAfter,
-            MembershipOptions membership,
-            InitialState initialState) {
-        this(
-                electionTimeoutMin,
-                electionTimeoutMax,
-                heartbeatInterval,
-                elections,
-                persistence,
-                replication,
-                snapshots,
-                sessions,
-                reads,
-                retryTimeout,
-                searchInterval,
-                giveUpAfter,
-                membership,
-                initialState,
-                false,
-                List.of(),
-                RequestOptions.DEFAULTS,
-                List.of(),
-                QuiescenceOptions.DEFAULTS,
-                GuardOptions.NONE);
     }
 
     @Internal

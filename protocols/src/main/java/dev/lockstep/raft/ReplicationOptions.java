@@ -58,7 +58,11 @@ public record ReplicationOptions(
             3,
             // As in etcd, TiKV and MicroRaft, this takes the leader's disk off the critical path. HashiCorp's raft
             // writes first.
-            true);
+            true,
+            0,
+            false,
+            false,
+            false);
 
     /** Validates the options. */
     @Internal
@@ -78,29 +82,6 @@ public record ReplicationOptions(
             throw new IllegalArgumentException(
                     "replication.pipelineMessages=" + pipelineMessages + " must not be negative; 0 means no limit");
         }
-    }
-
-    /** Creates options with no limit on the messages in flight, under which a member that lost its log catches up. */
-    public ReplicationOptions(
-            Duration batchDelay,
-            int maxBatchEntries,
-            int maxBatchBytes,
-            int pipelineEntries,
-            int pipelineBytes,
-            int silentHeartbeats,
-            boolean parallelDiskWrite) {
-        this(
-                batchDelay,
-                maxBatchEntries,
-                maxBatchBytes,
-                pipelineEntries,
-                pipelineBytes,
-                silentHeartbeats,
-                parallelDiskWrite,
-                0,
-                false,
-                false,
-                false);
     }
 
     /** Returns a copy with the given batch delay and batch size limits. */

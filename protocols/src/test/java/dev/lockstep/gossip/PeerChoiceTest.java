@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import dev.lockstep.gossip.Peers.Selection;
 import dev.lockstep.node.Purpose;
 import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.InitialRecords;
 import dev.lockstep.protocol.Places;
 import dev.lockstep.testing.RecordingContext;
 import java.util.Arrays;
@@ -145,7 +146,7 @@ class PeerChoiceTest {
                 distances[from][to] = Math.abs(from - to);
             }
         }
-        return new Cluster(members, 0, Places.of(placeOf, distances));
+        return new Cluster(members, 0, Places.of(placeOf, distances), InitialRecords.NONE);
     }
 
     private static int[] counts(Peers peers, Cluster cluster) {

@@ -10,8 +10,6 @@ public interface CompositeInvariant extends Invariant {
     /** Returns the properties that it includes, among those that other options make {@link Invariant#notApplicable}. */
     List<String> optionalParts();
 
-    /** Returns whether it is known to have no part of this name. The default is for copies of earlier releases. */
-    default boolean omits(String property) {
-        return false;
-    }
+    /** Returns whether it is known to have no part of this name. */
+    boolean omits(String property);
 }

@@ -32,14 +32,9 @@ public record Cluster(
         this(replicas, clients, places, initialRecords, null, NodeKinds.NONE);
     }
 
-    /** Creates a cluster with an initially empty store. */
-    public Cluster(int replicas, int clients, Places places) {
-        this(replicas, clients, places, InitialRecords.NONE);
-    }
-
     /** Creates a cluster with an initially empty store and all replicas in one location. */
     public Cluster(int replicas, int clients) {
-        this(replicas, clients, Places.ONE);
+        this(replicas, clients, Places.ONE, InitialRecords.NONE);
     }
 
     /** Validates the node counts. */

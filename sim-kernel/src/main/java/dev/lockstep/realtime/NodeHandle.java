@@ -26,10 +26,6 @@ final class NodeHandle {
         this.actor = actor;
     }
 
-    int node() {
-        return node;
-    }
-
     Actor actor() {
         return actor;
     }

@@ -39,8 +39,8 @@ class PlacesTest {
 
     @Test
     void samePlacesAreEqual() {
-        assertThat(new Cluster(5, 0, places))
-                .isEqualTo(new Cluster(5, 0, Places.of(new int[] {1, 0, 1, 2, 1}, DISTANCES)))
+        assertThat(new Cluster(5, 0, places, InitialRecords.NONE))
+                .isEqualTo(new Cluster(5, 0, Places.of(new int[] {1, 0, 1, 2, 1}, DISTANCES), InitialRecords.NONE))
                 .isNotEqualTo(new Cluster(5, 0));
         assertThat(places).hasToString("3 places");
     }

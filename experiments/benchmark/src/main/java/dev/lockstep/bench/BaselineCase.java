@@ -42,17 +42,6 @@ public record BaselineCase(
         gate = gate == null ? null : List.copyOf(gate);
     }
 
-    /** Creates a case that is rerun with all fields of its resolved scenario. */
-    public BaselineCase(
-            String name, JsonNode scenario, List<BaselineRun> runs, @Nullable SortedMap<String, Integer> revisions) {
-        this(name, scenario, runs, revisions, null, null);
-    }
-
-    /** Creates a case without metric revisions. */
-    public BaselineCase(String name, JsonNode scenario, List<BaselineRun> runs) {
-        this(name, scenario, runs, null);
-    }
-
     BaselineCase withGate(@Nullable List<String> metrics) {
         return new BaselineCase(name, scenario, runs, revisions, written, metrics);
     }

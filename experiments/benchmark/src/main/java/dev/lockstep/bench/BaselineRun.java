@@ -27,9 +27,4 @@ public record BaselineRun(
         lowerBounds = List.copyOf(lowerBounds);
         figures = ImmutableSortedMap.copyOfSorted(figures);
     }
-
-    /** Creates a run whose values are all exact. */
-    public BaselineRun(long seed, String fingerprint, boolean held, SortedMap<String, Double> figures) {
-        this(seed, fingerprint, held, figures, List.of());
-    }
 }

@@ -32,11 +32,6 @@ public record CaseComparison(
         notes = List.copyOf(notes);
     }
 
-    /** Creates a comparison without notes or missing runs. */
-    public CaseComparison(String name, int seeds, int same, int newlyFailed, List<Change> changes) {
-        this(name, seeds, same, newlyFailed, changes, List.of(), 0, false);
-    }
-
     /**
      * Returns whether the case fails the comparison: a check newly fails, a metric is worse or missing, a run is missing, or a
      * changed run or one of its metrics cannot be compared.

@@ -49,33 +49,6 @@ public record Difference(
         cell = ImmutableMap.copyOf(cell);
     }
 
-    /** Creates a difference whose arms have no intervals. */
-    public Difference(
-            String measure,
-            String arm,
-            Map<String, String> cell,
-            double first,
-            double other,
-            Estimate difference,
-            @Nullable Double relative,
-            @Nullable Double effect,
-            double probability,
-            @Nullable Double pairing) {
-        this(
-                measure,
-                arm,
-                cell,
-                first,
-                other,
-                difference,
-                relative,
-                effect,
-                probability,
-                pairing,
-                new Estimate(difference.runs(), first, null, null),
-                new Estimate(difference.runs(), other, null, null));
-    }
-
     /**
      * Computes the paired difference of a single metric, without a grid. The p-value is not adjusted.
      *

@@ -1,6 +1,5 @@
 package dev.lockstep.sweep;
 
-import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.statistics.StudentQuantiles;
@@ -82,18 +81,7 @@ public record Estimate(
         this(runs, mean, standardDeviation, halfWidth, null, null);
     }
 
-    /**
-     * Returns the estimate of a metric. The interval is clamped at 0 if no value is negative, and at 1 if the metric is
-     * a fraction.
-     *
-     * @param name the name or alias of the metric
-     * @param sample the values of the metric; must not be empty
-     */
-    public static Estimate ofFigure(String name, StatisticalSummary sample) {
-        return ofMetric(MetricRegistry.describe(name).unit(), sample);
-    }
-
-    /** Like {@link #ofFigure}, for a metric whose unit is known. */
+    /** Returns the estimate of a metric. The interval is clamped at 0 if no value is negative, and at 1 if the metric is a fraction. */
     @Internal
     public static Estimate ofMetric(Metric.Unit unit, StatisticalSummary sample) {
         Estimate estimate = of(sample);

@@ -70,17 +70,6 @@ public final class Thresholds {
         return new Thresholds(List.of());
     }
 
-    /**
-     * Parses thresholds such as {@code latency.p95<500ms}, {@code failed<1%}, {@code throughput>=1000} or
-     * {@code elections=1}.
-     *
-     * @param protocolMetrics the names of the protocol-specific metrics
-     * @throws InvalidInputException for the first invalid threshold
-     */
-    public static Thresholds parse(List<String> texts, Collection<String> protocolMetrics) {
-        return parse(OPTION, texts, protocolMetrics);
-    }
-
     /** Like {@link #parse(List, Collection)}, but error messages name {@code option} instead of {@code --threshold}. */
     public static Thresholds parse(String option, List<String> texts, Collection<String> protocolMetrics) {
         return parse(option, texts, MetricRegistry.ofNames(protocolMetrics));
@@ -102,15 +91,6 @@ public final class Thresholds {
         return new Thresholds(texts.stream()
                 .map(text -> Threshold.parse(option, text, metrics))
                 .toList());
-    }
-
-    /**
-     * Returns an error message for each invalid threshold.
-     *
-     * @param protocolMetrics the names of the protocol-specific metrics
-     */
-    public static List<String> problems(List<String> texts, Collection<String> protocolMetrics) {
-        return problems(texts, MetricRegistry.ofNames(protocolMetrics));
     }
 
     /** Returns an error message for each threshold that is invalid for the metrics of a registry. */

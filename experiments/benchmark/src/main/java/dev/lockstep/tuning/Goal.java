@@ -12,7 +12,6 @@ import dev.lockstep.sweep.Estimate.Bound;
 import dev.lockstep.sweep.EstimateText;
 import dev.lockstep.threshold.ThresholdMeasure;
 import dev.lockstep.threshold.Unit;
-import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -28,17 +27,6 @@ public record Goal(
 
     /** The name of the goal that maximizes the open-loop rate at which the bounds are met. */
     public static final String SATURATION = "saturation";
-
-    /**
-     * Parses a goal.
-     *
-     * @param name a metric name as used in thresholds, or {@link #SATURATION}
-     * @param protocolMetrics the names of the protocol-specific metrics
-     * @throws InvalidInputException if the metric is unknown
-     */
-    public static Goal parse(String name, boolean isMaximized, Collection<String> protocolMetrics) {
-        return parse(name, isMaximized, MetricRegistry.ofNames(protocolMetrics));
-    }
 
     /** Returns the names of the metrics that a scenario selects, except this goal. */
     @Internal

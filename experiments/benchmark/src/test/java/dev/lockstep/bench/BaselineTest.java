@@ -13,9 +13,9 @@ class BaselineTest {
 
     @Test
     void aCaseWithoutARunForEachSeedIsRefused() {
-        BaselineRun run = new BaselineRun(1, "0123456789abcdef", true, new TreeMap<>());
-        BaselineCase damaged =
-                new BaselineCase("raft-replication", JsonNodeFactory.instance.objectNode(), List.of(run));
+        BaselineRun run = new BaselineRun(1, "0123456789abcdef", true, new TreeMap<>(), List.of());
+        BaselineCase damaged = new BaselineCase(
+                "raft-replication", JsonNodeFactory.instance.objectNode(), List.of(run), null, null, null);
         assertThatThrownBy(() -> Baseline.of(Seeds.parse("1..2"), List.of(damaged), null, false))
                 .isInstanceOf(InvalidInputException.class)
                 .hasMessage("case raft-replication must have a run for each of the seeds 1..2, but has 1");

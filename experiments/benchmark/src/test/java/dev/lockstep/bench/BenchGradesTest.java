@@ -7,6 +7,7 @@ import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.sweep.SweepExecution;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,7 +27,16 @@ class BenchGradesTest {
         JsonNode scenario = ScenarioTree.parse("{protocol: raft, nodes: 3, clients: 0, duration: 4s}")
                 .toJson();
         BenchCase one = new BenchCase(
-                "idle", "test", null, null, null, scenario, List.of(target), List.of(acceptable), List.of(critical));
+                "idle",
+                "test",
+                null,
+                null,
+                null,
+                scenario,
+                List.of(target),
+                List.of(acceptable),
+                List.of(critical),
+                null);
 
         assertThat(grade(new BenchSuite(List.of(one)))).isEqualTo(expected);
     }
@@ -40,7 +50,7 @@ class BenchGradesTest {
                                 + " faults: [pause: {node: leader, at: " + at + ", lasts: 3s}]}")
                 .toJson();
         BenchCase one = new BenchCase(
-                "frozen", "test", null, null, null, scenario, List.of("steady.p99<100ms"), List.of(), List.of());
+                "frozen", "test", null, null, null, scenario, List.of("steady.p99<100ms"), List.of(), List.of(), null);
 
         assertThat(grade(new BenchSuite(List.of(one)))).isEqualTo(Grade.ACCEPTABLE);
     }
@@ -71,14 +81,15 @@ class BenchGradesTest {
                     blind.scenario(),
                     one.target(),
                     one.acceptable(),
-                    one.critical());
+                    one.critical(),
+                    null);
 
             assertThat(grade(new BenchSuite(List.of(quick)))).as(one.name()).isEqualTo(Grade.MISSED);
         }
     }
 
     private static Grade grade(BenchSuite suite) {
-        BenchGrades grades = new BenchGrades(suite);
+        BenchGrades grades = new BenchGrades(suite, Map.of());
         assertThat(grades.grade(0)).as("before any run").isEqualTo(Grade.MISSED);
         suite.arms().prepare(Seeds.range(1, 2), 1).run(grades);
         assertThat(grades.hasFailedCheck(0)).isFalse();

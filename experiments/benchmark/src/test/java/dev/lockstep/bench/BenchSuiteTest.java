@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,7 +30,7 @@ class BenchSuiteTest {
     }
 
     private static BenchGrades grades(BenchSuite suite) {
-        BenchGrades grades = new BenchGrades(suite);
+        BenchGrades grades = new BenchGrades(suite, Map.of());
         SweepExecution execution = suite.arms().prepare(Seeds.range(1, 2), 2);
         execution.run(grades);
         return grades;

@@ -45,7 +45,7 @@ class MetricChangesTest {
         execution(rumor).run(unchanged);
         execution(rumor.with(List.of("network.loss=0.999"))).run(broken);
 
-        assertThat(unchanged.cases()).containsExactly(new CaseComparison("case", 2, 2, 0, List.of()));
+        assertThat(unchanged.cases()).containsExactly(new CaseComparison("case", 2, 2, 0, List.of(), List.of(), 0, false));
         assertThat(broken.cases().get(0).changes())
                 .filteredOn(Change::isWorse)
                 .extracting(change -> change.difference().measure())
@@ -81,7 +81,8 @@ class MetricChangesTest {
     }
 
     private static @Nullable List<String> defaultGate(String reported) {
-        BaselineCase one = new BaselineCase("case", NullNode.instance, List.of(run("a", reported, 1)));
+        BaselineCase one =
+                new BaselineCase("case", NullNode.instance, List.of(run("a", reported, 1)), null, null, null);
         return GateChoice.withDefault(one, METRICS).gate();
     }
 
@@ -131,8 +132,8 @@ class MetricChangesTest {
             String network, int revision, double formerSeconds, String metric, boolean isCompared) {
         SortedMap<String, Integer> revisions = revisions();
         revisions.put("outageThresholdSeconds", revision);
-        BaselineCase baseline =
-                new BaselineCase("case", LockstepMapper.yaml().readTree("network: " + network), List.of(), revisions);
+        BaselineCase baseline = new BaselineCase(
+                "case", LockstepMapper.yaml().readTree("network: " + network), List.of(), revisions, null, null);
         MetricChanges.Pair pair =
                 new MetricChanges.Pair(withLimit(formerSeconds, metric, 1), withLimit(0.05, metric, 9));
 
@@ -148,7 +149,8 @@ class MetricChangesTest {
                 1,
                 "a",
                 true,
-                new TreeMap<>(Map.of("outageThresholdSeconds", seconds, "deadlineSeconds", 1.0, metric, value)));
+                new TreeMap<>(Map.of("outageThresholdSeconds", seconds, "deadlineSeconds", 1.0, metric, value)),
+                List.of());
     }
 
     @Test
@@ -217,9 +219,17 @@ class MetricChangesTest {
     @Test
     void invalidTimingsAreInconclusiveWithoutSchedulerStatistics() {
         BaselineRun delayed = new BaselineRun(
-                1, "", true, new TreeMap<>(Map.of("latencyP50Millis", 900.0, "resources.invalid_timings", 1.0)));
+                1,
+                "",
+                true,
+                new TreeMap<>(Map.of("latencyP50Millis", 900.0, "resources.invalid_timings", 1.0)),
+                List.of());
         BaselineRun quiet = new BaselineRun(
-                1, "", true, new TreeMap<>(Map.of("latencyP50Millis", 100.0, "resources.invalid_timings", 0.0)));
+                1,
+                "",
+                true,
+                new TreeMap<>(Map.of("latencyP50Millis", 100.0, "resources.invalid_timings", 0.0)),
+                List.of());
 
         expect(compareReal(quiet, delayed), false, Kind.INTERFERENCE);
     }
@@ -230,7 +240,7 @@ class MetricChangesTest {
         values.put("resources.others_cpu_cores", othersCores);
         values.put("resources.waiting_threads_cores", 0.4);
         values.put("resources.process_cpu_cores", 0.2);
-        return new BaselineRun(1, "", true, values);
+        return new BaselineRun(1, "", true, values, List.of());
     }
 
     private static CaseComparison compareReal(BaselineRun before, BaselineRun now) {
@@ -248,7 +258,7 @@ class MetricChangesTest {
 
     private static CaseComparison compareReal(List<MetricChanges.Pair> pairs) {
         BaselineCase baseline =
-                new BaselineCase("case", NullNode.instance, List.of(pairs.get(0).before()), revisions());
+                new BaselineCase("case", NullNode.instance, List.of(pairs.get(0).before()), revisions(), null, null);
         MetricChanges compared = new MetricChanges(baseline, pairs, METRICS, 0.05, true);
         return new CaseComparison("case", pairs.size(), 0, 0, compared.changes(), compared.notes(), 0, false);
     }
@@ -271,7 +281,7 @@ class MetricChangesTest {
         BaselineRun before = withPayloads(payloadsBefore, metric, 10);
         SortedMap<String, Integer> stored = new TreeMap<>(Map.of(metric.name(), Double.isNaN(payloadsBefore) ? 0 : 1));
         MetricChanges compared = new MetricChanges(
-                new BaselineCase("case", NullNode.instance, List.of(before), stored),
+                new BaselineCase("case", NullNode.instance, List.of(before), stored, null, null),
                 List.of(new MetricChanges.Pair(before, withPayloads(payloadsNow, metric, value))),
                 METRICS,
                 0.05,
@@ -287,7 +297,7 @@ class MetricChangesTest {
                 .orElseThrow();
         BaselineRun before = withPayloads(ABSENT, metric, 10);
         MetricChanges compared = new MetricChanges(
-                new BaselineCase("case", NullNode.instance, List.of(before), new TreeMap<>()),
+                new BaselineCase("case", NullNode.instance, List.of(before), new TreeMap<>(), null, null),
                 List.of(new MetricChanges.Pair(before, withPayloads(0, metric, 900))),
                 METRICS,
                 0.05,
@@ -300,14 +310,14 @@ class MetricChangesTest {
         SortedMap<String, Double> values =
                 new TreeMap<>(Map.of(ResourceValues.PAYLOADS, payloads, metric.name(), value));
         values.values().removeIf(each -> each.isNaN());
-        return new BaselineRun(1, "", true, values);
+        return new BaselineRun(1, "", true, values, List.of());
     }
 
     private static BaselineRun realRun(String name, double value, double messages) {
         SortedMap<String, Double> values = new TreeMap<>(run("", name, value).figures());
         values.put("messagesPerOperation", messages);
         values.put(ResourceValues.HEAP_TREND_ERROR, 3.0);
-        return new BaselineRun(1, "", true, values);
+        return new BaselineRun(1, "", true, values, List.of());
     }
 
     private static SortedMap<String, Integer> revisions() {
@@ -332,7 +342,8 @@ class MetricChangesTest {
     }
 
     private CaseComparison compare(List<MetricChanges.Pair> pairs) {
-        BaselineCase baseline = new BaselineCase("case", NullNode.instance, List.of(), isOldFormat ? null : revisions())
+        BaselineCase baseline = new BaselineCase(
+                        "case", NullNode.instance, List.of(), isOldFormat ? null : revisions(), null, null)
                 .withGate(isGated ? List.of("deliveryRatio", "tLastSeconds") : null);
         MetricChanges compared = new MetricChanges(baseline, pairs, METRICS, 0.05, true);
         return new CaseComparison("case", pairs.size(), 0, 0, compared.changes(), compared.notes(), 0, false);
@@ -340,7 +351,7 @@ class MetricChangesTest {
 
     private static BaselineRun run(String fingerprint, String name, double value) {
         SortedMap<String, Double> values = new TreeMap<>(Double.isNaN(value) ? Map.of() : Map.of(name, value));
-        return new BaselineRun(1, fingerprint, true, values);
+        return new BaselineRun(1, fingerprint, true, values, List.of());
     }
 
     private static void expect(CaseComparison comparison, boolean isRegression, Kind... notes) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.measure.Availability;
+import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
@@ -92,7 +93,7 @@ class BottleneckAnalysisTest {
 
     private static Diagnosis diagnoseMedian(String change) {
         Scenario scenario = raft(change, "workload={openLoop: {rate: 50, start: 1s, operations: {readShare: 0}}}");
-        Goal median = Goal.parse("latency.p50", false, List.of());
+        Goal median = Goal.parse("latency.p50", false, MetricRegistry.common());
         BottleneckAnalysis analysis = BottleneckAnalysis.observe(
                 scenario, Seeds.range(1, BottleneckAnalysis.defaultSeeds(scenario)), median, 2, ProgressListener.NONE);
         analysis.prepare(2).run(analysis);
@@ -324,7 +325,7 @@ class BottleneckAnalysisTest {
     @Test
     void aGoalThatIsNoFigureOfARunIsRefused() {
         Scenario scenario = raft();
-        Goal saturation = Goal.parse("saturation", true, List.of());
+        Goal saturation = Goal.parse("saturation", true, MetricRegistry.common());
         assertThatThrownBy(() ->
                         BottleneckAnalysis.observe(scenario, Seeds.range(1, 2), saturation, 1, ProgressListener.NONE))
                 .isInstanceOf(InvalidInputException.class)
@@ -343,7 +344,11 @@ class BottleneckAnalysisTest {
                         "{protocol: pbft, nodes: 4, duration: 9s, workload: {openLoop: {rate: 20}}, faults: [{crash: {node: leader, at: 2s}}]}")
                 .bind();
         BottleneckAnalysis analysis = BottleneckAnalysis.observe(
-                scenario, Seeds.range(1, 2), Goal.parse("messages", false, List.of()), 1, ProgressListener.NONE);
+                scenario,
+                Seeds.range(1, 2),
+                Goal.parse("messages", false, MetricRegistry.common()),
+                1,
+                ProgressListener.NONE);
         analysis.prepare(1).run(analysis);
 
         assertThat(analysis.diagnosis().advice()).isEmpty();

@@ -20,7 +20,19 @@ class PossibleBoundsTest {
     })
     void nothingFallsByMoreThanAllOfIt(double other, String percent, String finding) {
         Estimate change = new Estimate(5, other - 1000, null, null).marked(Estimate.Bound.UPPER, null);
-        Difference fall = new Difference("wait", "b", Map.of(), 1000, other, change, other / 1000 - 1, null, 0, null);
+        Difference fall = new Difference(
+                "wait",
+                "b",
+                Map.of(),
+                1000,
+                other,
+                change,
+                other / 1000 - 1,
+                null,
+                0,
+                null,
+                new Estimate(change.runs(), 1000, null, null),
+                new Estimate(change.runs(), other, null, null));
 
         assertThat(Numbers.percent(fall, value -> Long.toString(Math.round(value))))
                 .isEqualTo(percent);

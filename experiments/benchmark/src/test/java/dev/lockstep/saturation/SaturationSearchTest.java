@@ -17,6 +17,7 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.sweep.RunFigures;
 import dev.lockstep.sweep.Seeds;
+import dev.lockstep.sweep.SweepSink;
 import dev.lockstep.workload.ClosedLoop;
 import dev.lockstep.workload.Trace;
 import java.time.Duration;
@@ -57,7 +58,7 @@ class SaturationSearchTest {
 
     private static Saturation search(Scenario scenario, int workers, double precision, String... bounds) {
         SaturationPlan plan = new SaturationPlan(scenario, Seeds.range(1, 4), List.of(bounds), precision, 1e6);
-        return new SaturationSearch(plan, workers, ProgressListener.NONE).run();
+        return new SaturationSearch(plan, workers, ProgressListener.NONE, SweepSink.NONE).run();
     }
 
     @Tag("full")
@@ -137,7 +138,7 @@ class SaturationSearchTest {
         assertThat(never.curve()).isEmpty();
         assertThat(never.seeds()).allSatisfy(seed -> assertThat(seed.keptRate()).isNull());
         SaturationPlan plan = new SaturationPlan(shortQueue(), Seeds.range(1, 2), List.of("latency.max<1h"), 0.1, 800);
-        Saturation always = new SaturationSearch(plan, 2, ProgressListener.NONE).run();
+        Saturation always = new SaturationSearch(plan, 2, ProgressListener.NONE, SweepSink.NONE).run();
         assertThat(always.rate()).isNull();
         assertThat(always.seeds()).allSatisfy(seed -> {
             assertThat(seed.brokenRate()).isNull();

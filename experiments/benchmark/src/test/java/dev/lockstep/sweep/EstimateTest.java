@@ -3,6 +3,7 @@ package dev.lockstep.sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.lockstep.protocol.Metric;
 import java.util.Locale;
 import org.apache.commons.math3.stat.descriptive.SummaryStatistics;
 import org.junit.jupiter.api.Test;
@@ -43,23 +44,24 @@ class EstimateTest {
 
     @Test
     void intervalsOfFiguresEndWhereTheFiguresDo() {
-        Estimate share = Estimate.ofFigure("failedShare", sample(0, 0.01, 0));
+        Estimate share = Estimate.ofMetric(Metric.Unit.FRACTION, sample(0, 0.01, 0));
         assertThat(share.low()).isZero();
         assertThat(share.high()).isBetween(0.01, 0.02);
         assertThat(share.isCut()).isTrue();
-        assertThat(Estimate.ofFigure("succeededShare", sample(1, 0.9, 1)).high())
+        assertThat(Estimate.ofMetric(Metric.Unit.FRACTION, sample(1, 0.9, 1)).high())
                 .isEqualTo(1);
-        assertThat(Estimate.ofFigure("elections", sample(1, 0.9, 1)).high()).isGreaterThan(1);
+        assertThat(Estimate.ofMetric(Metric.Unit.NUMBER, sample(1, 0.9, 1)).high())
+                .isGreaterThan(1);
         // a difference may be on both sides of zero
         assertThat(Estimate.of(sample(0, 0.01, 0)).low()).isNegative();
     }
 
     @Test
     void anIntervalThatIsCutIsWrittenWithItsEnds() {
-        assertThat(Estimate.ofFigure("residue", sample(0, 0, 3))
+        assertThat(Estimate.ofMetric(Metric.Unit.NUMBER, sample(0, 0, 3))
                         .text(value -> String.format(Locale.ROOT, "%.1f", value)))
                 .isEqualTo("1.0 (0.0 to 5.3)");
-        assertThat(Estimate.ofFigure("residue", sample(9, 10, 11))
+        assertThat(Estimate.ofMetric(Metric.Unit.NUMBER, sample(9, 10, 11))
                         .text(value -> String.format(Locale.ROOT, "%.1f", value)))
                 .isEqualTo("10.0 ± 2.5");
         assertThat(Estimate.of(sample(4)).text(value -> "four")).isEqualTo("four");

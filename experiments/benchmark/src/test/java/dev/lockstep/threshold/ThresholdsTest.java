@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.Relation;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
@@ -52,7 +53,7 @@ class ThresholdsTest {
         "failed < 1 %, true"
     })
     void aBoundIsKeptOrCrossed(String text, boolean isKept) {
-        Thresholds thresholds = Thresholds.parse(List.of(text), OWN);
+        Thresholds thresholds = Thresholds.parse(List.of(text), MetricRegistry.ofNames(OWN));
         thresholds.add(ECHO, "with seed 1");
         assertThat(thresholds.areKept()).isEqualTo(isKept);
     }
@@ -72,7 +73,7 @@ class ThresholdsTest {
             })
     void aBoundThatCannotBeMeantIsRefusedWithTheRightSpelling(String text, String rule) {
         String bound = text.replaceFirst(".*[<>=]", "");
-        assertThatThrownBy(() -> Thresholds.parse(List.of(text), OWN))
+        assertThatThrownBy(() -> Thresholds.parse(List.of(text), MetricRegistry.ofNames(OWN)))
                 .isInstanceOf(InvalidInputException.class)
                 .hasMessage("--threshold " + text + ": the bound " + bound + " " + rule);
     }
@@ -80,21 +81,27 @@ class ThresholdsTest {
     @Test
     void theExcessTellsHowFarARunIsBeyondItsBounds() {
         // each operation takes half a millisecond
-        assertThat(Thresholds.parse(List.of("latency.p50<250us"), OWN).excess(ECHO))
+        assertThat(Thresholds.parse(List.of("latency.p50<250us"), MetricRegistry.ofNames(OWN))
+                        .excess(ECHO))
                 .isCloseTo(1, within(0.05));
-        assertThat(Thresholds.parse(List.of("latency.p50<250us", "latency.p99<125us"), OWN)
+        assertThat(Thresholds.parse(List.of("latency.p50<250us", "latency.p99<125us"), MetricRegistry.ofNames(OWN))
                         .excess(ECHO))
                 .isCloseTo(4, within(0.3));
-        assertThat(Thresholds.parse(List.of("latency.p50<1ms"), OWN).excess(ECHO))
+        assertThat(Thresholds.parse(List.of("latency.p50<1ms"), MetricRegistry.ofNames(OWN))
+                        .excess(ECHO))
                 .isZero();
         // who is right at a bound that must not be reached is beyond it, and who has no value is far beyond
-        assertThat(Thresholds.parse(List.of("failed<0%"), OWN).excess(ECHO)).isPositive();
-        assertThat(Thresholds.parse(List.of("elections<5"), OWN).excess(ECHO)).isEqualTo(1_000);
+        assertThat(Thresholds.parse(List.of("failed<0%"), MetricRegistry.ofNames(OWN))
+                        .excess(ECHO))
+                .isPositive();
+        assertThat(Thresholds.parse(List.of("elections<5"), MetricRegistry.ofNames(OWN))
+                        .excess(ECHO))
+                .isEqualTo(1_000);
     }
 
     @Test
     void everyRunMustKeepTheBound() {
-        Thresholds thresholds = Thresholds.parse(List.of("operationsSucceeded>1500"), OWN);
+        Thresholds thresholds = Thresholds.parse(List.of("operationsSucceeded>1500"), MetricRegistry.ofNames(OWN));
         thresholds.add(run(3), "with seed 1");
         assertThat(thresholds.areKept()).isTrue();
         thresholds.add(ECHO, "with seed 2");
@@ -106,15 +113,15 @@ class ThresholdsTest {
 
     @Test
     void aFigureThatARunDoesNotHaveIsNotKept() {
-        Thresholds thresholds = Thresholds.parse(List.of("elections<9"), OWN);
+        Thresholds thresholds = Thresholds.parse(List.of("elections<9"), MetricRegistry.ofNames(OWN));
         thresholds.add(ECHO, "with seed 1");
         assertThat(print(thresholds)).contains("CROSSED: no value");
     }
 
     @Test
     void figuresBesideTheResultHaveBoundsAsWell() {
-        Thresholds thresholds =
-                Thresholds.parse(List.of("heapGrowthShare<5%", "failed<1%"), List.of("heapGrowthShare"));
+        Thresholds thresholds = Thresholds.parse(
+                List.of("heapGrowthShare<5%", "failed<1%"), MetricRegistry.ofNames(List.of("heapGrowthShare")));
         thresholds.add(ECHO, Map.of("heapGrowthShare", 0.04), "with seed 1");
         assertThat(thresholds.areKept()).isTrue();
         thresholds.add(ECHO, Map.of("heapGrowthShare", 0.06), "with seed 2");
@@ -142,11 +149,12 @@ class ThresholdsTest {
                 "<5ms                 | must be a metric, an operator (<, <=, >, >= or =) and a bound"
             })
     void aThresholdThatCannotBeUsedSaysWhy(String text, String message) {
-        assertThatThrownBy(() -> Thresholds.parse(List.of(text), OWN))
+        assertThatThrownBy(() -> Thresholds.parse(List.of(text), MetricRegistry.ofNames(OWN)))
                 .isInstanceOf(InvalidInputException.class)
                 .hasMessageContaining("--threshold " + text)
                 .hasMessageContaining(message);
-        assertThat(Thresholds.problems(List.of(text, "failed<1%"), OWN)).hasSize(1);
+        assertThat(Thresholds.problems(List.of(text, "failed<1%"), MetricRegistry.ofNames(OWN)))
+                .hasSize(1);
     }
 
     private static RunResult run(int seconds) {

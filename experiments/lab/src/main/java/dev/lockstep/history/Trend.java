@@ -39,16 +39,6 @@ public record Trend(
         warnings = List.copyOf(warnings);
     }
 
-    /** Creates a trend without warnings. */
-    public Trend(
-            String scenario,
-            SortedMap<String, String> parameters,
-            String clock,
-            List<TrendPoint> points,
-            List<TrendAlert> alerts) {
-        this(scenario, parameters, clock, points, alerts, List.of());
-    }
-
     /** Returns whether the latest period has a value of a metric. */
     @Internal
     public boolean hasLatestValue(String metric) {

@@ -34,16 +34,6 @@ public record TrendPoint(
         partial = ImmutableMap.copyOf(partial);
     }
 
-    /** Creates a point whose values are all exact. */
-    public TrendPoint(String from, long runs, long failed, Map<String, Double> means, Map<String, Long> partial) {
-        this(from, runs, failed, means, partial, Map.of(), null, false);
-    }
-
-    /** Creates a point in which every run reports the same metrics. */
-    public TrendPoint(String from, long runs, long failed, Map<String, Double> means) {
-        this(from, runs, failed, means, Map.of());
-    }
-
     /** Returns the fraction of runs that report an exact value of a metric. */
     double coverage(String name) {
         return means.containsKey(name)

@@ -67,8 +67,10 @@ class TrendRulesTest {
     void aCostThatRisesWithTheMessagesHasChanged() {
         String cost = ResourceValues.REPLICAS_ALLOCATED;
         List<TrendPoint> points = List.of(
-                new TrendPoint("2026-11-09", 3, 0, Map.of(cost, 1000.0, "messagesPerOperation", 4.0)),
-                new TrendPoint("2026-11-16", 3, 0, Map.of(cost, 2000.0, "messagesPerOperation", 8.0)));
+                new TrendPoint(
+                        "2026-11-09", 3, 0, Map.of(cost, 1000.0, "messagesPerOperation", 4.0), Map.of(), Map.of(), null, false),
+                new TrendPoint(
+                        "2026-11-16", 3, 0, Map.of(cost, 2000.0, "messagesPerOperation", 8.0), Map.of(), Map.of(), null, false));
 
         assertThat(TrendRules.alerts(points, List.of(Metrics.ALLOCATION_PER_OPERATION)))
                 .extracting(TrendAlert::rule)
@@ -76,12 +78,12 @@ class TrendRulesTest {
     }
 
     private static List<TrendAlert> alerts(String measure, double before, double now) {
-        TrendPoint first = new TrendPoint("2026-11-09", 3, 0, Map.of(measure, before));
-        TrendPoint second = new TrendPoint("2026-11-16", 3, 0, Map.of(measure, now));
+        TrendPoint first = new TrendPoint("2026-11-09", 3, 0, Map.of(measure, before), Map.of(), Map.of(), null, false);
+        TrendPoint second = new TrendPoint("2026-11-16", 3, 0, Map.of(measure, now), Map.of(), Map.of(), null, false);
         return TrendRules.alerts(List.of(first, second), List.of(MetricRegistry.describe(measure)));
     }
 
     private static List<TrendAlert> ofOne(Map<String, Double> means) {
-        return TrendRules.alerts(List.of(new TrendPoint("2026-11-09", 3, 0, means)), List.of());
+        return TrendRules.alerts(List.of(new TrendPoint("2026-11-09", 3, 0, means, Map.of(), Map.of(), null, false)), List.of());
     }
 }

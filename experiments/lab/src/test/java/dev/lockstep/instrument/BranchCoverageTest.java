@@ -180,7 +180,7 @@ class BranchCoverageTest {
         Scenario scenario = Scenario.fromYaml("{protocol: counted, nodes: 2, clients: 0, duration: 1s, options: "
                 + options + ", faults: [{pause: {node: 0, at: 100ms, lasts: 100ms}}]}");
         return run(new HuntPlan(
-                scenario, new Pins(List.of()), StrategyName.RANDOM, Seeds.range(1, 3), null, 1, 0, 2, cover));
+                scenario, new Pins(List.of()), StrategyName.RANDOM, Seeds.range(1, 3), null, 1, 0, 2, cover, null));
     }
 
     private static Hunt run(HuntPlan plan) {

@@ -76,7 +76,7 @@ class RestartFromFilesTest {
         Cluster cluster = SCENARIO.cluster();
         PbftProtocol pbft = new PbftProtocol();
         PbftOptions options = (PbftOptions) SCENARIO.options();
-        WorkloadDriver workload = new WorkloadDriver(SCENARIO.workload(), cluster, seed, SCENARIO.duration());
+        WorkloadDriver workload = new WorkloadDriver(SCENARIO.workload(), cluster, 1, seed, SCENARIO.duration());
         List<PbftEvent.Answered> replies = new ArrayList<>();
         AtomicReference<RealTimeHost> running = new AtomicReference<>();
         try (RealTimeHost host = RealTimeHost.builder()

@@ -6,7 +6,7 @@ import dev.lockstep.store.LockstepVersion;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 
-/** Loads TCP and file storage by their released names, so that only their users need Netty and Kryo. */
+/** Loads TCP and file storage by name, so that only their users need Netty and Kryo. */
 final class RealArtifact {
 
     private RealArtifact() {}

@@ -56,25 +56,6 @@ public record Spread(
         lowerBounds = List.copyOf(lowerBounds);
     }
 
-    /** Creates statistics of which none is a lower bound. */
-    public Spread(
-            long count,
-            double mean,
-            double standardDeviation,
-            double min,
-            double p1,
-            double p10,
-            double p25,
-            double p50,
-            double p75,
-            double p90,
-            double p95,
-            double p99,
-            double p999,
-            double max) {
-        this(count, mean, standardDeviation, min, p1, p10, p25, p50, p75, p90, p95, p99, p999, max, List.of());
-    }
-
     /** Computes the statistics of one or more values. */
     public static Spread of(double... values) {
         DescriptiveStatistics statistics = new DescriptiveStatistics(values);
@@ -92,7 +73,8 @@ public record Spread(
                 statistics.getPercentile(95),
                 statistics.getPercentile(99),
                 statistics.getPercentile(99.9),
-                statistics.getMax());
+                statistics.getMax(),
+                List.of());
     }
 
     /** Computes the statistics of one or more values that may be lower bounds. */

@@ -56,6 +56,17 @@ class ArmChartsTest {
 
     private static Difference difference(Map<String, String> cell, double first) {
         return new Difference(
-                "messages", "pbft", cell, first, 2 * first, new Estimate(2, first, 0.0, 0.0), 1.0, null, 1, null);
+                "messages",
+                "pbft",
+                cell,
+                first,
+                2 * first,
+                new Estimate(2, first, 0.0, 0.0),
+                1.0,
+                null,
+                1,
+                null,
+                new Estimate(new Estimate(2, first, 0.0, 0.0).runs(), first, null, null),
+                new Estimate(new Estimate(2, first, 0.0, 0.0).runs(), 2 * first, null, null));
     }
 }

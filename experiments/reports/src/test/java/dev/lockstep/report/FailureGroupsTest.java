@@ -45,6 +45,6 @@ class FailureGroupsTest {
         Capsule capsule = Capsule.of(
                         Runner.prepare(Scenario.builder("raft").build(), seed), new Violation(check, "broken", 1, 1, 0))
                 .withLog(new LogContext(present, present, absent));
-        return new Prey(seed, seed, 0, 1, 0, capsule, Path.of("capsule-" + seed));
+        return new Prey(seed, seed, 0, 1, 0, capsule, Path.of("capsule-" + seed), null);
     }
 }

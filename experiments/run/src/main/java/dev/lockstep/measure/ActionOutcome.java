@@ -29,16 +29,6 @@ public record ActionOutcome(
     @Internal
     public ActionOutcome {}
 
-    /** Creates the outcome of an action in the first or only group. */
-    public ActionOutcome(
-            AdministrativeAction action,
-            double requestedSeconds,
-            Kind outcome,
-            @Nullable Double endedSeconds,
-            @Nullable String reason) {
-        this(action, requestedSeconds, outcome, endedSeconds, reason, 0);
-    }
-
     /** The possible outcomes of an action. */
     public enum Kind {
         /** The action took effect. */

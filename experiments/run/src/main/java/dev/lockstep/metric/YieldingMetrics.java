@@ -19,18 +19,21 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Every built-in metric yields its name to a metric of the user's, and is then absent, unless it has one of the
- * {@link ReservedNames}. A release can therefore add a metric without breaking a program that already uses the name.
+ * The built-in metrics that yield their names to metrics of the user's, and are then absent. Every new one does, because a program may already use
+ * its name. The others cannot: further metrics, searches and summaries are derived from their values, and studies compare protocols by their names.
  */
 @Internal
 public final class YieldingMetrics {
+    private static final List<String> NAMES =
+            List.of("diskBytes", "churnCrashes", "churnDownShare", "offlineWrites", "overlayParts");
+
     private static final List<Metric> COMMON =
-            unreserved(Stream.of(CommonMetrics.OF_RUN, CommonMetrics.OF_CHURN, List.of(CommonMetrics.NODE_FAILURES))
+            yieldingAmong(Stream.of(CommonMetrics.OF_RUN, CommonMetrics.OF_CHURN, List.of(CommonMetrics.NODE_FAILURES))
                     .flatMap(List::stream));
 
     /** Lazy, because most runs need the metrics of only one protocol. */
     private static final Supplier<List<Metric>> OF_PROTOCOLS =
-            Suppliers.memoize(() -> unreserved(Stream.<Protocol<?>>of(
+            Suppliers.memoize(() -> yieldingAmong(Stream.<Protocol<?>>of(
                             new RaftProtocol(),
                             new PbftProtocol(),
                             new RumorProtocol(),
@@ -42,22 +45,18 @@ public final class YieldingMetrics {
 
     private YieldingMetrics() {}
 
-    private static List<Metric> unreserved(Stream<Metric> metrics) {
-        return metrics.filter(metric -> !ReservedNames.ALL.contains(metric.name()))
-                .toList();
+    private static List<Metric> yieldingAmong(Stream<Metric> metrics) {
+        return metrics.filter(metric -> NAMES.contains(metric.name())).toList();
     }
 
     /** Returns the names of the metrics that yield. */
     public static List<String> names() {
-        return Stream.concat(COMMON.stream(), OF_PROTOCOLS.get().stream())
-                .map(Metric::name)
-                .distinct()
-                .toList();
+        return NAMES;
     }
 
     /** Returns the metrics that yield this name. Several protocols may each define one. */
     private static List<Metric> named(String name) {
-        if (ReservedNames.ALL.contains(name)) {
+        if (!NAMES.contains(name)) {
             return List.of();
         }
         List<Metric> common = named(name, COMMON);
@@ -70,7 +69,7 @@ public final class YieldingMetrics {
 
     /** Returns whether a built-in metric yields this name. */
     public static boolean isYielded(String name) {
-        return !named(name).isEmpty();
+        return NAMES.contains(name);
     }
 
     /** Returns whether a metric is a built-in one that yields, and not a user's of the same name. */

@@ -5,7 +5,6 @@ import dev.lockstep.data.Automatic;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.Quantities;
 import dev.lockstep.data.RecordCopy;
-import dev.lockstep.data.StatedFields;
 import dev.lockstep.data.UnsetFields;
 import dev.lockstep.data.UserClasses;
 import dev.lockstep.host.NodeFailures;
@@ -100,20 +99,7 @@ public record Checks(
     /** Creates checks without {@link #synchronousHop} and {@link #liveness}, and with the default policies. */
     public Checks(
             boolean invariants, @Nullable Duration watchdog, @Nullable Duration recovery, boolean linearizability) {
-        this(invariants, watchdog, recovery, linearizability, null);
-    }
-
-    /**
-     * Creates checks with the default policies: an undecided check is only reported, and an exception in a node is a
-     * violation.
-     */
-    public Checks(
-            boolean invariants,
-            @Nullable Duration watchdog,
-            @Nullable Duration recovery,
-            boolean linearizability,
-            @Nullable Duration synchronousHop) {
-        this(invariants, watchdog, recovery, linearizability, synchronousHop, null, null, null);
+        this(invariants, watchdog, recovery, linearizability, null, null, null, null);
     }
 
     /**
@@ -281,7 +267,7 @@ public record Checks(
     }
 
     private Checks stating(String field, @Nullable Object value) {
-        return StatedFields.add(this, RecordCopy.with(this, field, value), field);
+        return RecordCopy.stating(this, field, value);
     }
 
     private Checks with(CustomInvariant added) {
@@ -346,7 +332,7 @@ public record Checks(
      * @throws IllegalArgumentException if {@code restartAfter} is set without {@link NodeFailures#CRASH}
      */
     public Checks withNodeFailures(NodeFailures policy, @Nullable Duration restartAfter) {
-        Checks copy = new Checks(
+        return new Checks(
                 invariants,
                 watchdog,
                 recovery,
@@ -361,7 +347,6 @@ public record Checks(
                 mutualExclusion,
                 delivery,
                 known,
-                unset);
-        return StatedFields.add(this, copy, "nodeFailures", "restartFailedAfter");
+                unset.stating("nodeFailures").stating("restartFailedAfter"));
     }
 }

@@ -132,7 +132,7 @@ record Shorthand(
 
     /**
      * Puts back the expansion of each field in which an assignment names a part that only the expansion has, such as
-     * {@code faults.1} for one fault on two nodes. Programs of earlier releases had to address it so.
+     * {@code faults.1} for one fault on two nodes. Stored sweeps address it so.
      *
      * @param bound binds the current tree, for a field that has changed since it was expanded
      */

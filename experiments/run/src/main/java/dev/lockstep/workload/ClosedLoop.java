@@ -58,17 +58,6 @@ public record ClosedLoop(
         }
     }
 
-    /** Creates a closed loop that starts at the given time, whether or not the cluster serves by then. */
-    public ClosedLoop(
-            int outstanding,
-            DurationDistribution thinkTime,
-            Duration start,
-            @Nullable Duration stop,
-            OperationMix operations,
-            @Nullable Duration joinOver) {
-        this(outstanding, thinkTime, start, stop, operations, joinOver, UnsetFields.NONE);
-    }
-
     /** Creates a closed loop whose clients all start at once. */
     public ClosedLoop(
             int outstanding,
@@ -76,7 +65,7 @@ public record ClosedLoop(
             Duration start,
             @Nullable Duration stop,
             OperationMix operations) {
-        this(outstanding, thinkTime, start, stop, operations, null);
+        this(outstanding, thinkTime, start, stop, operations, null, UnsetFields.NONE);
     }
 
     /** Creates a closed loop with a constant think time. */
@@ -87,7 +76,7 @@ public record ClosedLoop(
 
     /** Returns a copy that starts at the given time of the run, whether or not the cluster serves by then. */
     public ClosedLoop startingAt(Duration time) {
-        return new ClosedLoop(outstanding, thinkTime, time, stop, operations, joinOver);
+        return new ClosedLoop(outstanding, thinkTime, time, stop, operations, joinOver, UnsetFields.NONE);
     }
 
     /** Returns a copy that stops invoking operations at the given time of the run. */

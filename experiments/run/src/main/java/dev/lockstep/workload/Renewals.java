@@ -68,20 +68,9 @@ public record Renewals(
         }
     }
 
-    /** Creates renewals that start at the given time, whether or not the cluster serves by then. */
-    public Renewals(
-            Duration period,
-            Duration deadline,
-            @Nullable Duration timeout,
-            Duration start,
-            @Nullable Duration stop,
-            @Nullable Workload load) {
-        this(period, deadline, timeout, start, stop, load, UnsetFields.NONE);
-    }
-
     /** Returns a copy that starts at the given time of the run, whether or not the cluster serves by then. */
     public Renewals startingAt(Duration time) {
-        return new Renewals(period, deadline, timeout, time, stop, load);
+        return new Renewals(period, deadline, timeout, time, stop, load, UnsetFields.NONE);
     }
 
     /** Returns a copy that stops renewing at the given time of the run. */

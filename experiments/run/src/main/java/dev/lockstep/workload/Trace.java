@@ -74,20 +74,9 @@ public record Trace(
         }
     }
 
-    /** Creates a trace that starts at the given time, whether or not the cluster serves by then. */
-    @Internal
-    public Trace(
-            String csv,
-            Duration start,
-            @Nullable Duration stop,
-            OperationMix operations,
-            @Nullable Duration spreadOver) {
-        this(csv, start, stop, operations, spreadOver, null, UnsetFields.NONE);
-    }
-
     /** Creates a trace whose operations are invoked exactly at their timestamps. */
     public Trace(String csv, Duration start, @Nullable Duration stop, OperationMix operations) {
-        this(csv, start, stop, operations, null);
+        this(csv, start, stop, operations, null, null, UnsetFields.NONE);
     }
 
     /** Returns a copy that spaces operations with the same timestamp evenly over {@code interval}. */

@@ -2,16 +2,26 @@ package dev.lockstep.metric;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.io.Resources;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.scenario.Protocols;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class YieldingMetricsTest {
 
+    /** The names that the manual has always refused to users. The list is closed. */
+    private static List<String> reserved() throws IOException {
+        return Resources.readLines(
+                Resources.getResource(YieldingMetricsTest.class, "reserved-names.txt"), StandardCharsets.UTF_8);
+    }
+
     @Test
-    void everyBuiltInMetricYieldsUnlessItsNameIsReserved() {
+    void everyBuiltInMetricYieldsUnlessItsNameIsReserved() throws IOException {
+        List<String> reserved = reserved();
         List<Protocol<?>> builtIn =
                 Protocols.all().stream().filter(YieldingMetricsTest::isBuiltIn).toList();
 
@@ -21,8 +31,8 @@ class YieldingMetricsTest {
                     MetricRegistry.of(protocol).with(CommonMetrics.OF_CHURN).with(List.of(CommonMetrics.NODE_FAILURES));
             for (Metric metric : registry.all()) {
                 assertThat(YieldingMetrics.yields(metric))
-                        .as("%s of %s yields", metric.name(), protocol.name())
-                        .isNotEqualTo(ReservedNames.ALL.contains(metric.name()));
+                        .as("%s of %s is among YieldingMetrics.NAMES", metric.name(), protocol.name())
+                        .isNotEqualTo(reserved.contains(metric.name()));
             }
         }
     }
@@ -36,8 +46,8 @@ class YieldingMetricsTest {
     }
 
     @Test
-    void noFurtherNameIsReserved() {
-        assertThat(ReservedNames.ALL)
+    void noFurtherNameIsReserved() throws IOException {
+        assertThat(reserved())
                 .as("a program may already use the name of a new metric")
                 .hasSize(316);
         assertThat(YieldingMetrics.names())

@@ -26,8 +26,8 @@ class AdministrationTest {
         RunResult result = Runner.run(administered, 1);
         assertThat(result.administration())
                 .containsExactly(
-                        new ActionOutcome(new Shout(3), 0.5, Kind.DONE, 0.5, null),
-                        new ActionOutcome(new Shout(11), 1.0, Kind.REFUSED, 1.0, "too loud"));
+                        new ActionOutcome(new Shout(3), 0.5, Kind.DONE, 0.5, null, 0),
+                        new ActionOutcome(new Shout(11), 1.0, Kind.REFUSED, 1.0, "too loud", 0));
         assertThat(result.operations()).isEqualTo(Runner.run(quiet, 1).operations());
     }
 

@@ -57,28 +57,6 @@ public record Hunt(
                 CoverageSummary.EMPTY);
     }
 
-    /** Creates a result whose check outcomes were not recorded. Its runs without a failure count as undecided. */
-    public Hunt(
-            long runs,
-            long events,
-            long states,
-            double wallSeconds,
-            double cpuSeconds,
-            boolean isInterrupted,
-            List<Finding> findings,
-            @Nullable Scope scope) {
-        this(
-                runs,
-                events,
-                states,
-                wallSeconds,
-                cpuSeconds,
-                isInterrupted,
-                findings,
-                scope,
-                unrecorded(runs, findings.stream().mapToLong(Finding::times).sum()));
-    }
-
     /** Creates a result without a scope, coverage or recorded check outcomes. */
     public Hunt(
             long runs,
@@ -88,7 +66,16 @@ public record Hunt(
             double cpuSeconds,
             boolean isInterrupted,
             List<Finding> findings) {
-        this(runs, events, states, wallSeconds, cpuSeconds, isInterrupted, findings, null);
+        this(
+                runs,
+                events,
+                states,
+                wallSeconds,
+                cpuSeconds,
+                isInterrupted,
+                findings,
+                null,
+                unrecorded(runs, findings.stream().mapToLong(Finding::times).sum()));
     }
 
     public Hunt {

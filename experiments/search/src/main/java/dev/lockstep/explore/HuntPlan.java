@@ -56,21 +56,7 @@ public record HuntPlan(
             int depth,
             int crashes,
             int workers) {
-        this(scenario, pins, strategy, seeds, budget, depth, crashes, workers, List.of());
-    }
-
-    /** Creates an unsharded plan. */
-    public HuntPlan(
-            Scenario scenario,
-            Pins pins,
-            StrategyName strategy,
-            Seeds seeds,
-            @Nullable Duration budget,
-            int depth,
-            int crashes,
-            int workers,
-            @Nullable List<String> cover) {
-        this(scenario, pins, strategy, seeds, budget, depth, crashes, workers, cover, null);
+        this(scenario, pins, strategy, seeds, budget, depth, crashes, workers, List.of(), null);
     }
 
     /**

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.cli.CommandSession;
 import dev.lockstep.cli.Terminal;
+import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.recording.Recorder;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.sweep.Seeds;
@@ -59,7 +60,7 @@ class TerminalSessionTest {
                 null,
                 Seeds.parse("1"),
                 new RunArtifacts(null, Recorder.none(), List.of(), out),
-                Thresholds.parse(List.of(thresholds), List.of()));
+                Thresholds.parse(List.of(thresholds), MetricRegistry.common()));
     }
 
     private String text() {

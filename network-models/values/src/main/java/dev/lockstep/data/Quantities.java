@@ -41,22 +41,6 @@ public final class Quantities {
         }
     }
 
-    /** Checks that a finite number is at least another. */
-    static void requireAtLeast(String name, double value, String otherName, double other) {
-        requireFinite(name, value);
-        if (value < other) {
-            throw invalid(name, value, "must not be below " + otherName + "=" + other);
-        }
-    }
-
-    /** Checks that a finite number is greater than another. */
-    static void requireAbove(String name, double value, String otherName, double other) {
-        requireFinite(name, value);
-        if (value <= other) {
-            throw invalid(name, value, "must be above " + otherName + "=" + other);
-        }
-    }
-
     /** Checks that a number is finite and positive. */
     public static void requirePositive(String name, double value) {
         if (!(value > 0 && value < Double.POSITIVE_INFINITY)) {

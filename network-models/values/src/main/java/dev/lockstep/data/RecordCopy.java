@@ -5,6 +5,7 @@ import dev.lockstep.node.RecordClass;
 import java.lang.reflect.InvocationTargetException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Copies records that have too many components to list in every copy method. */
@@ -18,14 +19,24 @@ public final class RecordCopy {
      *
      * @throws IllegalArgumentException if the record's constructor rejects the value
      */
-    @SuppressWarnings("unchecked") // created by the constructor of the original's class
     public static <R extends Record> R with(R original, String component, @Nullable Object value) {
+        return copy(original, component, value, UnaryOperator.identity());
+    }
+
+    /** Like {@link #with}, and records that the copy {@linkplain UnsetFields#stating states} the component. */
+    public static <R extends Record> R stating(R original, String component, @Nullable Object value) {
+        return copy(original, component, value, unset -> unset.stating(component));
+    }
+
+    @SuppressWarnings("unchecked") // created by the constructor of the original's class
+    private static <R extends Record> R copy(
+            R original, String component, @Nullable Object value, UnaryOperator<UnsetFields> change) {
         RecordType type = RecordType.of(original.getClass());
         List<@Nullable Object> values = new ArrayList<>();
         type.components().forEach(each -> values.add(RecordClass.value(original, each)));
         values.set(type.names().indexOf(component), value);
         try {
-            return (R) type.create(values, type.unset(original).without(component));
+            return (R) type.create(values, change.apply(type.unset(original).without(component)));
         } catch (InvocationTargetException e) {
             if (e.getCause() instanceof IllegalArgumentException rejected) {
                 throw rejected;

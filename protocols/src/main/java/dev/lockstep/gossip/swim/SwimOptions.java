@@ -69,7 +69,9 @@ public record SwimOptions(
             Lifeguard.ALL,
             // short compared with an operator's reaction time, long compared with a round trip
             Duration.ofSeconds(10),
-            0);
+            0,
+            Gossip.NONE,
+            SwimExtensions.NONE);
 
     /** The prober and the target, which can neither relay the probe nor confirm the suspicion. */
     private static final int PROBER_AND_TARGET = 2;
@@ -95,60 +97,6 @@ public record SwimOptions(
                     "suspicion=false must not be combined with lifeguard.dynamicSuspicion or lifeguard.buddies,"
                             + " which require suspicion");
         }
-    }
-
-    /** Creates options that disseminate updates only by piggybacking on probes, as in the SWIM paper. */
-    public SwimOptions(
-            Duration period,
-            Duration pingTimeout,
-            int k,
-            double lambda,
-            int piggybackLimit,
-            boolean suspicion,
-            double suspicionMultiplier,
-            Lifeguard lifeguard,
-            Duration reconnectInterval,
-            int initialMembers) {
-        this(
-                period,
-                pingTimeout,
-                k,
-                lambda,
-                piggybackLimit,
-                suspicion,
-                suspicionMultiplier,
-                lifeguard,
-                reconnectInterval,
-                initialMembers,
-                Gossip.NONE);
-    }
-
-    /** Creates options without {@link SwimExtensions}. */
-    public SwimOptions(
-            Duration period,
-            Duration pingTimeout,
-            int k,
-            double lambda,
-            int piggybackLimit,
-            boolean suspicion,
-            double suspicionMultiplier,
-            Lifeguard lifeguard,
-            Duration reconnectInterval,
-            int initialMembers,
-            Gossip gossip) {
-        this(
-                period,
-                pingTimeout,
-                k,
-                lambda,
-                piggybackLimit,
-                suspicion,
-                suspicionMultiplier,
-                lifeguard,
-                reconnectInterval,
-                initialMembers,
-                gossip,
-                SwimExtensions.NONE);
     }
 
     /** Returns a copy with the given memberlist and Serf extensions. */

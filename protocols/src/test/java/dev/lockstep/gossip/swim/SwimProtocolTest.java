@@ -52,7 +52,9 @@ class SwimProtocolTest {
                         4,
                         Lifeguard.ALL,
                         Duration.ofSeconds(10),
-                        0))
+                        0,
+                        Gossip.NONE,
+                        SwimExtensions.NONE))
                 .hasMessageStartingWith("suspicion=false must not be combined with lifeguard.dynamicSuspicion");
     }
 
@@ -92,6 +94,17 @@ class SwimProtocolTest {
 
     private static SwimOptions options(Duration period, int k, double lambda) {
         return new SwimOptions(
-                period, Duration.ofMillis(500), k, lambda, 50, true, 4, Lifeguard.ALL, Duration.ofSeconds(10), 0);
+                period,
+                Duration.ofMillis(500),
+                k,
+                lambda,
+                50,
+                true,
+                4,
+                Lifeguard.ALL,
+                Duration.ofSeconds(10),
+                0,
+                Gossip.NONE,
+                SwimExtensions.NONE);
     }
 }

@@ -5,7 +5,6 @@ import dev.lockstep.history.SessionRow;
 import dev.lockstep.report.ReportNumbers;
 import dev.lockstep.report.TextTable;
 import java.io.PrintStream;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A table of the sessions in the run database, newest first. */
@@ -14,10 +13,6 @@ public final class HistoryReport {
     private static final int UP_TO_MINUTE = "2026-11-21T14:30".length();
 
     private final SessionList list;
-
-    public HistoryReport(List<SessionRow> sessions) {
-        this(new SessionList(sessions));
-    }
 
     public HistoryReport(SessionList list) {
         this.list = list;

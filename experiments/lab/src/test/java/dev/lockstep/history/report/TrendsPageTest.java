@@ -20,11 +20,11 @@ import org.junit.jupiter.api.Test;
 class TrendsPageTest {
 
     private static TrendPoint point(String day, Map<String, Double> means) {
-        return new TrendPoint(day, 1, 0, means, Map.of());
+        return new TrendPoint(day, 1, 0, means, Map.of(), Map.of(), null, false);
     }
 
     private static Page page(List<TrendPoint> points, TrendAlert... alerts) {
-        Trend trend = new Trend("lan", new TreeMap<>(), "virtual", points, List.of(alerts));
+        Trend trend = new Trend("lan", new TreeMap<>(), "virtual", points, List.of(alerts), List.of());
         return TrendsPage.of(List.of(trend), Trend.USUAL_MEASURES, Period.DAY, 30, "lockstep history trends");
     }
 

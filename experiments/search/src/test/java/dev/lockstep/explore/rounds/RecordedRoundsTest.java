@@ -118,6 +118,7 @@ final class RecordedRoundsTest {
                 1,
                 0,
                 jobs,
+                null,
                 null);
         return Hunter.of(plan, Trail.NONE, new HuntListener() {
                     @Override
