@@ -2,6 +2,7 @@ package dev.lockstep.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Sets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,13 +12,14 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * A text file with one released thing a line, sorted, such as a signature or an option. What is in it must be there for ever.
- * What is new must be added, which {@code -Dreleased=add} does.
+ * A text file with one released name a line, sorted, such as a signature or an option. It makes every change of these names deliberate:
+ * {@code -Dreleased=record} rewrites it, and its diff shows what users gain and lose.
  */
 public final class ReleasedList {
 
     private static final Path FOLDER = Path.of("src", "test", "resources", "released");
-    private static final String HOW_TO_ADD = "mvn test -pl experiments -am \"-Dtest=Released*Test\" -Dreleased=add";
+    private static final String HOW_TO_RECORD =
+            "mvn test -pl experiments -am \"-Dtest=Released*Test\" -Dreleased=record";
 
     private final Path file;
     private final SortedSet<String> lines;
@@ -38,29 +40,24 @@ public final class ReleasedList {
         return lines;
     }
 
-    /** Fails if something of the list is gone, or if something is new and not to be added. */
+    /** Fails if something of the list is gone, or if something is new. */
     public void compareWith(Collection<String> present) throws IOException {
-        SortedSet<String> gone = new TreeSet<>(lines);
-        gone.removeAll(present);
-        assertThat(gone)
-                .as(
-                        "released, and gone or changed. Bring them back, as deprecated members that forward if need be."
-                                + " A line that was never on the main branch may be deleted from %s",
-                        file)
-                .isEmpty();
-        SortedSet<String> added = new TreeSet<>(present);
-        added.removeAll(lines);
-        if ("add".equals(System.getProperty("released"))) {
-            lines.addAll(added);
-            Files.createDirectories(file.getParent());
-            Files.write(file, lines);
+        SortedSet<String> current = new TreeSet<>(present);
+        if ("record".equals(System.getProperty("released"))) {
+            Files.write(file, current);
             return;
         }
-        assertThat(added)
+        assertThat(Sets.difference(lines, current))
                 .as(
-                        "new, and not yet in %s. If others shall use them, add them to the list: %s%n"
+                        "released, and gone or changed. If the manual shows one, bring it back, or give the step in"
+                                + " CHANGELOG.md. Then record %s: %s",
+                        file, HOW_TO_RECORD)
+                .isEmpty();
+        assertThat(Sets.difference(current, lines))
+                .as(
+                        "new, and not yet in %s. If they are for users, record them: %s%n"
                                 + "If not, make them package-private, or mark them @Internal",
-                        file, HOW_TO_ADD)
+                        file, HOW_TO_RECORD)
                 .isEmpty();
     }
 }

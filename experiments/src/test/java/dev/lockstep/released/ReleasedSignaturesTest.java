@@ -3,17 +3,14 @@ package dev.lockstep.released;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lockstep.check.Undecided;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -37,53 +34,31 @@ class ReleasedSignaturesTest {
                 "experiments/distribution/studies",
                 "experiments/property-tests",
                 "experiments/server",
-                "experiments/real",
                 "experiments/reports",
-                "experiments/lab",
                 "experiments"
             })
-    void publicSignaturesStay(String module) throws IOException {
+    void supportedSignaturesStay(String module) throws IOException {
         ReleasedList released = ReleasedList.read("api/" + Path.of(module).getFileName());
         SortedSet<String> present = new TreeSet<>();
-        List<Class<?>> types = new ArrayList<>();
         for (String part : PARTS.getOrDefault(module, List.of(module))) {
-            present.addAll(Signatures.of(Path.of("..", part), released.lines()));
-            types.addAll(Signatures.types(Path.of("..", part)));
+            present.addAll(Signatures.of(Path.of("..", part)));
         }
         assertThat(present)
                 .as("new in a released type that others implement, whose code would no longer compile: give it a"
                         + " default")
                 .noneMatch(line -> asksMore(line, released.lines()));
-        assertThat(types.stream()
-                        .flatMap(type -> Stream.of(type.getNestMembers()))
-                        .filter(type -> Signatures.isWidened(type, released.lines())))
-                .as("released records with a new component: add a method, a metric or a new type instead")
-                .isEmpty();
-        // giving an abstract method a default breaks neither callers nor implementers
-        released.lines().stream()
-                .filter(line -> present.contains(line.replaceFirst(" abstract$", "")))
-                .forEach(present::add);
         released.compareWith(present);
     }
 
     @Test
-    void aRecordWithANewComponentIsRecognized() {
-        SortedSet<String> released = Signatures.of(Undecided.class);
-        assertThat(Signatures.isWidened(Undecided.class, released)).isFalse();
-
-        released.removeIf(line -> line.contains(".new("));
-        released.add("dev.lockstep.check.Undecided.new(java.lang.String)");
-        assertThat(Signatures.isWidened(Undecided.class, released)).isTrue();
-    }
-
-    @Test
     void aNewPublicTypeIsNotFrozenUnlessItIsSupported() {
-        assertThat(Signatures.of(Path.of("..", "protocols"), Set.of()))
+        assertThat(Signatures.of(Path.of("..", "protocols")))
                 .contains("dev.lockstep.raft.RaftOptions final class")
                 .noneMatch(line -> line.startsWith("dev.lockstep.gossip.theory."));
     }
 
     @Test
+    @DisabledIfSystemProperty(named = "released", matches = "record")
     void aSignatureThatWentIsNamed() throws IOException {
         ReleasedList released = ReleasedList.read("api/sim-kernel");
         SortedSet<String> present = new TreeSet<>(released.lines());

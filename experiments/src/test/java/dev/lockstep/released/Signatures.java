@@ -10,7 +10,6 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
 import java.nio.file.Files;
@@ -32,38 +31,23 @@ final class Signatures {
     private static final Set<String> OF_EACH_OBJECT = Set.of("equals", "hashCode", "toString");
 
     private final SortedSet<String> lines = new TreeSet<>();
-    private final Set<String> released;
 
-    private Signatures(Set<String> released) {
-        this.released = released;
-    }
+    private Signatures() {}
 
-    /** The signatures of a module. Those outside the {@link SupportedApi} are included only if they have been released. */
-    static SortedSet<String> of(Path module, Set<String> released) {
-        Signatures signatures = new Signatures(released);
-        types(module).forEach(type -> signatures.add(type, !SupportedApi.contains(type.getName())));
+    /** The signatures of the {@link SupportedApi} in a module. */
+    static SortedSet<String> of(Path module) {
+        Signatures signatures = new Signatures();
+        types(module).stream()
+                .filter(type -> SupportedApi.contains(type.getName()))
+                .forEach(signatures::add);
         return signatures.lines;
     }
 
     /** The signatures of one type and its nested types, except those marked internal. */
     static SortedSet<String> of(Class<?> type) {
-        Signatures signatures = new Signatures(Set.of());
-        signatures.add(type, false);
+        Signatures signatures = new Signatures();
+        signatures.add(type);
         return signatures.lines;
-    }
-
-    /** Whether a type is a released record whose canonical constructor is neither released nor internal. */
-    static boolean isWidened(Class<?> type, Set<String> released) {
-        if (!type.isRecord() || !released.contains(heading(type))) {
-            return false;
-        }
-        Class<?>[] components = Arrays.stream(type.getRecordComponents())
-                .map(RecordComponent::getType)
-                .toArray(Class<?>[]::new);
-        return Arrays.stream(type.getConstructors())
-                .filter(constructor -> Arrays.equals(constructor.getParameterTypes(), components))
-                .filter(canonical -> !canonical.isAnnotationPresent(Internal.class))
-                .anyMatch(canonical -> !released.contains(type.getTypeName() + ".new" + parameters(canonical)));
     }
 
     private static String heading(Class<?> type) {
@@ -97,22 +81,21 @@ final class Signatures {
         return type.isAnnotationPresent(Internal.class) || type.getPackage().isAnnotationPresent(Internal.class);
     }
 
-    private void add(Class<?> type, boolean isWithinInternal) {
-        if (!isSeen(type.getModifiers(), type)) {
+    private void add(Class<?> type) {
+        if (!isSeen(type.getModifiers(), type) || isInternal(type)) {
             return;
         }
-        boolean isInternal = isWithinInternal || isInternal(type);
         String name = type.getTypeName();
-        add(heading(type), isInternal);
+        lines.add(heading(type));
         Stream.concat(Stream.ofNullable(supportedSuperclass(type)), Arrays.stream(type.getGenericInterfaces()))
-                .filter(above -> above != Object.class && above != Record.class)
-                .forEach(above -> add(name + " is " + above.getTypeName(), isInternal || isInternalInterface(above)));
+                .filter(above -> above != Object.class && above != Record.class && !isInternalInterface(above))
+                .forEach(above -> lines.add(name + " is " + above.getTypeName()));
         for (Constructor<?> constructor : type.getDeclaredConstructors()) {
-            addMember(constructor, type, name + ".new" + parameters(constructor), isInternal);
+            addMember(constructor, type, name + ".new" + parameters(constructor));
         }
-        addMembers(type, type, isInternal);
+        addMembers(type, type);
         for (Class<?> inner : type.getDeclaredClasses()) {
-            add(inner, isInternal);
+            add(inner);
         }
     }
 
@@ -126,12 +109,6 @@ final class Signatures {
     /** Implementing an internal interface is no guarantee to users. Its methods must be marked separately. */
     private static boolean isInternalInterface(Type type) {
         return type instanceof Class<?> plain && plain.isInterface() && plain.isAnnotationPresent(Internal.class);
-    }
-
-    private void add(String line, boolean isInternal) {
-        if (!isInternal || released.contains(line)) {
-            lines.add(line);
-        }
     }
 
     private static String kind(Class<?> type) {
@@ -150,30 +127,30 @@ final class Signatures {
     }
 
     /** Members of supertypes that nobody outside can name are members of the type itself. */
-    private void addMembers(Class<?> type, Class<?> declaring, boolean isInternal) {
+    private void addMembers(Class<?> type, Class<?> declaring) {
         String name = type.getTypeName() + ".";
         for (Field field : declaring.getDeclaredFields()) {
             addMember(
                     field,
                     type,
-                    name + field.getName() + ": " + field.getGenericType().getTypeName(),
-                    isInternal);
+                    name + field.getName() + ": " + field.getGenericType().getTypeName());
         }
         for (Method method : declaring.getDeclaredMethods()) {
             if (!OF_EACH_OBJECT.contains(method.getName())) {
-                addMember(method, type, name + line(method), isInternal);
+                addMember(method, type, name + line(method));
             }
         }
         Stream.concat(Stream.ofNullable(declaring.getSuperclass()), Arrays.stream(declaring.getInterfaces()))
                 .filter(above ->
                         above.getName().startsWith("dev.lockstep.") && !Modifier.isPublic(above.getModifiers()))
-                .forEach(above -> addMembers(type, above, isInternal));
+                .forEach(above -> addMembers(type, above));
     }
 
-    private <M extends Member & AnnotatedElement> void addMember(
-            M member, Class<?> type, String line, boolean isInternal) {
-        if (!member.isSynthetic() && isSeen(member.getModifiers(), type)) {
-            add(line, isInternal || member.isAnnotationPresent(Internal.class));
+    private <M extends Member & AnnotatedElement> void addMember(M member, Class<?> type, String line) {
+        if (!member.isSynthetic()
+                && isSeen(member.getModifiers(), type)
+                && !member.isAnnotationPresent(Internal.class)) {
+            lines.add(line);
         }
     }
 

@@ -7,8 +7,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a type, member or package that is public only for use by other Lockstep packages. It may change in any version,
- * unless it was released before it was marked. Types that {@code docs/reference/api.md} does not cover are internal even without
+ * Marks a type, member or package that is public only for use by other Lockstep packages. It may change in any version.
+ * Types that {@code docs/reference/api.md} does not cover are internal even without
  * this annotation.
  */
 @Documented

@@ -19,7 +19,6 @@ import dev.lockstep.scenario.Scenario;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -68,11 +67,6 @@ public final class Thresholds {
     /** Returns an empty set of thresholds, which every run meets. */
     public static Thresholds none() {
         return new Thresholds(List.of());
-    }
-
-    /** Like {@link #parse(List, Collection)}, but error messages name {@code option} instead of {@code --threshold}. */
-    public static Thresholds parse(String option, List<String> texts, Collection<String> protocolMetrics) {
-        return parse(option, texts, MetricRegistry.ofNames(protocolMetrics));
     }
 
     /**

@@ -45,7 +45,8 @@ class MetricChangesTest {
         execution(rumor).run(unchanged);
         execution(rumor.with(List.of("network.loss=0.999"))).run(broken);
 
-        assertThat(unchanged.cases()).containsExactly(new CaseComparison("case", 2, 2, 0, List.of(), List.of(), 0, false));
+        assertThat(unchanged.cases())
+                .containsExactly(new CaseComparison("case", 2, 2, 0, List.of(), List.of(), 0, false));
         assertThat(broken.cases().get(0).changes())
                 .filteredOn(Change::isWorse)
                 .extracting(change -> change.difference().measure())

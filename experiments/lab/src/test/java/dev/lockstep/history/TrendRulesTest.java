@@ -68,9 +68,23 @@ class TrendRulesTest {
         String cost = ResourceValues.REPLICAS_ALLOCATED;
         List<TrendPoint> points = List.of(
                 new TrendPoint(
-                        "2026-11-09", 3, 0, Map.of(cost, 1000.0, "messagesPerOperation", 4.0), Map.of(), Map.of(), null, false),
+                        "2026-11-09",
+                        3,
+                        0,
+                        Map.of(cost, 1000.0, "messagesPerOperation", 4.0),
+                        Map.of(),
+                        Map.of(),
+                        null,
+                        false),
                 new TrendPoint(
-                        "2026-11-16", 3, 0, Map.of(cost, 2000.0, "messagesPerOperation", 8.0), Map.of(), Map.of(), null, false));
+                        "2026-11-16",
+                        3,
+                        0,
+                        Map.of(cost, 2000.0, "messagesPerOperation", 8.0),
+                        Map.of(),
+                        Map.of(),
+                        null,
+                        false));
 
         assertThat(TrendRules.alerts(points, List.of(Metrics.ALLOCATION_PER_OPERATION)))
                 .extracting(TrendAlert::rule)
@@ -84,6 +98,7 @@ class TrendRulesTest {
     }
 
     private static List<TrendAlert> ofOne(Map<String, Double> means) {
-        return TrendRules.alerts(List.of(new TrendPoint("2026-11-09", 3, 0, means, Map.of(), Map.of(), null, false)), List.of());
+        return TrendRules.alerts(
+                List.of(new TrendPoint("2026-11-09", 3, 0, means, Map.of(), Map.of(), null, false)), List.of());
     }
 }
