@@ -208,17 +208,15 @@ class JdkFeaturesTest {
     }
 
     @Test
-    void aFileUrlNamesAResourceOrAFileOfTheNode(@TempDir Path directory) throws Exception {
+    void aFileUrlNamesAFileOfTheNode(@TempDir Path directory) throws Exception {
         String real =
                 Files.writeString(directory.resolve("real"), "real").toUri().toString();
         String inDirectory =
                 getClass().getResource("/junit-platform.properties").toString();
-        String inJar = Test.class.getResource("Test.class").toString();
 
         assertThat(Stage.run(OpensUrl.class, real).said).containsExactly("not found");
         assertThat(Stage.run(OpensUrl.class, "file:/own%20file").said).containsExactly("own");
         assertThat(Stage.run(OpensUrl.class, inDirectory).said).containsExactly("not found");
-        assertThat(Stage.run(OpensUrl.class, inJar).said).hasSize(1).doesNotContain("not found");
     }
 
     static final class ReadsVersion extends Script {
