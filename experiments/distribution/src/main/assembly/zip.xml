@@ -39,6 +39,7 @@
         <include>LICENSE</include>
         <include>docs/**</include>
         <!-- What the manual links to; ManualLinksTest and .ci/program check the links. -->
+        <include>CHANGELOG.md</include>
         <include>CONTRIBUTING.md</include>
         <include>notebooks/README.md</include>
         <include>notebooks/*.ipynb</include>
