@@ -13,7 +13,6 @@ final class NodeHandle {
 
     private static final int DOWN = -1;
 
-    private final int node;
     private final Actor actor;
     /** The number of starts and crashes, which is odd while the node is up. Also read by the threads that deliver messages. */
     private final AtomicInteger transitions = new AtomicInteger();
@@ -21,8 +20,7 @@ final class NodeHandle {
     private int pauses;
     private final long[] workBefore = new long[CpuWork.values().length];
 
-    NodeHandle(int node, Actor actor) {
-        this.node = node;
+    NodeHandle(Actor actor) {
         this.actor = actor;
     }
 

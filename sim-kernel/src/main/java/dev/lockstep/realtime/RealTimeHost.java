@@ -412,8 +412,7 @@ public final class RealTimeHost implements Host, AutoCloseable {
     private int add(NodeFactory factory, NodeDisk disk, WorkerGroup workers, TurnMeter turns) {
         int node = run.addNode(workers.equals(threads.clients()));
         Executor executor = schedulers.add(workers, deliversDirectly, turns.probe());
-        handles.add(new NodeHandle(
-                node, new Actor(node, factory, disk, run, router, schedulers.of(node), executor, turns)));
+        handles.add(new NodeHandle(new Actor(node, factory, disk, run, router, schedulers.of(node), executor, turns)));
         return node;
     }
 

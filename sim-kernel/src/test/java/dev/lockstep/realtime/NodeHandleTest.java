@@ -63,16 +63,14 @@ class NodeHandleTest {
             }
         };
         int id = run.addNode(false);
-        return new NodeHandle(
+        return new NodeHandle(new Actor(
                 id,
-                new Actor(
-                        id,
-                        context -> node,
-                        new NodeDisk(DiskModel.INSTANT, null),
-                        run,
-                        new MessageRouter(transmission -> {}, run, Transport.memory(), List.of(), schedulers),
-                        due -> {},
-                        executor,
-                        new TurnMeter(false, TurnProbe.NONE)));
+                context -> node,
+                new NodeDisk(DiskModel.INSTANT, null),
+                run,
+                new MessageRouter(transmission -> {}, run, Transport.memory(), List.of(), schedulers),
+                due -> {},
+                executor,
+                new TurnMeter(false, TurnProbe.NONE)));
     }
 }

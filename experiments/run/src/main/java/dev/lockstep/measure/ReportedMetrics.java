@@ -38,8 +38,7 @@ public record ReportedMetrics(
     }
 
     /**
-     * Reports leaderless time under the downtime names, for compatibility with released command lines. Applies to runs
-     * without clients, which have no availability.
+     * Reports leaderless time under the downtime names in runs without clients, which have no availability.
      */
     private static void forwardDowntimeNames(SortedMap<String, Number> values) {
         values.computeIfAbsent(Availability.LONGEST, name -> values.get("longestLeaderlessSeconds"));

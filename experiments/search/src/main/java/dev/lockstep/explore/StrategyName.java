@@ -32,7 +32,7 @@ public enum StrategyName {
     GUIDED,
     /** Runs the scenario in every order in which its first messages and timers can be handled. */
     EXHAUSTIVE,
-    /** Another name for {@link #GUIDED}, kept for released command lines and stored explorations. */
+    /** Another name for {@link #GUIDED}. */
     MIXED,
     /** Enumerates single faults, pairs and triples on small clusters, and samples runs of up to ten steps. */
     SHORT,

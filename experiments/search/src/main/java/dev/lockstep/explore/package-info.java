@@ -1,5 +1,5 @@
 /**
- * Searches for bugs by running many scenarios with generated faults, workloads and options. The released names call an
+ * Searches for bugs by running many scenarios with generated faults, workloads and options. The classes call an
  * exploration a hunt.
  *
  * <p>A {@link dev.lockstep.explore.HuntPlan} describes an exploration, and a {@link dev.lockstep.explore.Hunter}

@@ -62,13 +62,6 @@ public final class Quantities {
         }
     }
 
-    /** Checks that a number is finite. */
-    static void requireFinite(String name, double value) {
-        if (!Double.isFinite(value)) {
-            throw invalid(name, value, "must be a finite number");
-        }
-    }
-
     /** Checks that a collection is not empty. */
     public static void requireNotEmpty(String name, Collection<?> values) {
         if (values.isEmpty()) {
