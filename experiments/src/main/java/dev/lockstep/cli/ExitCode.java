@@ -20,6 +20,8 @@ public final class ExitCode {
     public static final int NO_VERDICT = BAD_INPUT;
     /** An internal error in Lockstep, or a protocol that fails during setup. */
     public static final int DEFECT = 3;
+    /** Something that was requested could not be decided. */
+    public static final int UNDECIDED = 4;
     /** The command was interrupted, as by Ctrl-C. By convention, this is 128 plus the signal number. */
     public static final int INTERRUPTED = 130;
 

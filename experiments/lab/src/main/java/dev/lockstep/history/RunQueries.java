@@ -1,5 +1,7 @@
 package dev.lockstep.history;
 
+import dev.lockstep.store.migration.StoredRevision;
+import dev.lockstep.store.migration.OmittedFields;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Splitter;
 import dev.lockstep.check.Undecided;
@@ -131,18 +133,21 @@ final class RunQueries {
                 thresholds(run.substring(0, run.lastIndexOf('/')), found).getOrDefault(run, RunThresholds.UNKNOWN);
         return database
                 .query(
-                        row -> new StoredRunResult(
-                                found.get(0),
-                                LockstepMapper.json().readTree(row.getString("content")),
-                                LockstepMapper.json().readTree(row.getString("result")),
-                                thresholds,
-                                origin(row.getString("origin"))),
+                        row -> whole(found.get(0), thresholds, row),
                         "SELECT s.content, r.result, o.content AS origin FROM stored.run r"
                                 + " JOIN stored.scenario s USING (scenario_hash) LEFT JOIN stored.origin o USING (run)"
                                 + " WHERE r.run = ? LIMIT 1",
                         run)
                 .stream()
                 .findFirst();
+    }
+
+    private static StoredRunResult whole(RunRow run, RunThresholds thresholds, ResultSet row) throws SQLException {
+        JsonNode scenario = LockstepMapper.json().readTree(row.getString("content"));
+        JsonNode result = LockstepMapper.json().readTree(row.getString("result"));
+        RunOrigin origin = origin(row.getString("origin"));
+        OmittedFields.fillInResolved(scenario, origin == null ? StoredRevision.ofResult(result) : origin.runtimeRevision());
+        return new StoredRunResult(run, scenario, result, thresholds, origin);
     }
 
     private static @Nullable RunOrigin origin(@Nullable String json) {

@@ -62,7 +62,8 @@ public final class Simulations {
      *
      * <p>If the capsule records a test's own assertion, repeat that assertion on the returned result: this method cannot evaluate it.
      *
-     * @throws AssertionError if a check fails, or if the check that had failed is undecided or does not run
+     * @throws AssertionError if a check fails, if the check that had failed is undecided or does not run, or if the capsule
+     *     is of an earlier runtime revision and does not show that your code has changed
      * @throws NoVerdictException if a check threw an exception, or the run reached the event limit
      * @throws InvalidInputException if the file is not a capsule, or needs another JDK
      * @throws java.util.concurrent.CancellationException if the thread is interrupted

@@ -1,5 +1,6 @@
 package dev.lockstep.shrink;
 
+import dev.lockstep.store.Capsule;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -35,6 +36,11 @@ public final class ScenarioText {
             Pattern.compile("[\\x7f-\\x9f\\u2028\\u2029\\ufeff\\ufffe\\uffff\\p{Cs}]");
 
     private ScenarioText() {}
+
+    /** Returns the YAML to save for a capsule, which records the runtime revision in which it failed. */
+    static String saved(Capsule capsule, Consumer<JsonNode> rewritePaths) {
+        return whole(capsule.resolvedScenario().toBuilder().savedIn(capsule.revision()).unvalidated(), rewritePaths);
+    }
 
     /** Returns the YAML including the name. Falls back to the full YAML if the minimal form does not round-trip. */
     static String whole(Scenario scenario, Consumer<JsonNode> rewritePaths) {

@@ -73,8 +73,7 @@ public record ShrunkFiles(Path capsule, Path scenario, Path test) {
                 scenario,
                 "# violates " + shrunk.violation().invariant().replaceAll("\\R", " ") + "\nseed: " + shrunk.seed()
                         + "\n"
-                        + ScenarioText.whole(
-                                shrunk.resolvedScenario(), tree -> ProjectPaths.forScenarioFile(tree, directory))
+                        + ScenarioText.saved(shrunk, tree -> ProjectPaths.forScenarioFile(tree, directory))
                         + "\n");
         TestSource test = TestSource.of(run, shrunk, directory);
         if (isTaken(capsule.resolveSibling(test.className() + ".java"), test)) {

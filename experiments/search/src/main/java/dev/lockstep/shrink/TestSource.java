@@ -94,7 +94,7 @@ record TestSource(String className, String text) {
         boolean needsHealing = !mayPassNone
                 && scenario.faults().flattened().anyMatch(fault -> fault.window() == null && fault.isHealed());
         String yaml = JavaText.expression(
-                ScenarioText.whole(scenario, tree -> ProjectPaths.forTest(tree, directory)), INDENT);
+                ScenarioText.saved(capsule, tree -> ProjectPaths.forTest(tree, directory)), INDENT);
         return new TestSource(
                 className,
                 String.format(

@@ -36,7 +36,7 @@ final class ReplaySuite {
      * @param problem the reason it could not be replayed, or null
      * @param otherClasses how the classes under test differ from those of the capsule, or null
      * @param otherSeeds the number of further seeds that ran
-     * @param undecided why the check that had failed did not pass although none failed, or null
+     * @param undecided why the replay is no pass although no check failed, or null
      */
     record Line(
             String file,
@@ -89,13 +89,14 @@ final class ReplaySuite {
             throw new InvalidInputException(line.problem());
         }
         session.printJson(line);
-        return line.fails() ? ExitCode.ofFailure(failures, session) : ExitCode.HELD;
+        return exitCode(List.of(line));
     }
 
     /**
      * Replays the capsules in a directory in name order.
      *
-     * @return 1 if any fails, otherwise 2 if a check throws or a capsule cannot be read, otherwise 0
+     * @return 1 if any fails, otherwise 2 if a check throws or a capsule cannot be read, otherwise 4 if any is
+     *     undecided, otherwise 0
      * @throws InvalidInputException if the directory contains no capsules
      */
     int run(Path folder) {
@@ -122,9 +123,16 @@ final class ReplaySuite {
                             + (undecided == 0 ? "" : ", " + undecided + " undecided")
                             + (unreadable == 0 ? "" : ", " + unreadable + " cannot be read"));
         }
-        return failing > 0
-                ? ExitCode.ofFailure(failures, session)
-                : unreadable > 0 ? ExitCode.BAD_INPUT : ExitCode.HELD;
+        return exitCode(lines);
+    }
+
+    private int exitCode(List<Line> lines) {
+        if (!failures.isEmpty()) {
+            return ExitCode.ofFailure(failures, session);
+        } else if (lines.stream().anyMatch(line -> line.problem() != null)) {
+            return ExitCode.BAD_INPUT;
+        }
+        return lines.stream().anyMatch(line -> line.undecided() != null) ? ExitCode.UNDECIDED : ExitCode.HELD;
     }
 
     private static List<Path> capsules(Path folder) {

@@ -29,6 +29,11 @@ public final class StoredRevision {
         return lockstepVersion.contains("+df2b22c") ? LAST_UNSTORED : LAST_IMPLIED;
     }
 
+    /** Returns the revision of a result in the run database, or the last one that results did not state. */
+    public static int ofResult(JsonNode result) {
+        return result.path(ScenarioTree.REVISION).asInt(LAST_IMPLIED);
+    }
+
     /** The version names a JDK if the run used the thread runtime. All other runs are the same in revisions 1 to 4. */
     static void stateInRun(ObjectNode file) {
         state(
