@@ -15,6 +15,7 @@ import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.store.RunFile;
+import dev.lockstep.store.StoredScenario;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.URL;
@@ -156,10 +157,10 @@ class RuntimeRevisionTest {
     void aNewRunOfAnEarlierScenarioIsStoredWithTheCurrentRevision() {
         Run run = Runner.prepare(Capsule.read(released).resolvedScenario(), 1);
         RunResult result = run.execute(ProgressListener.NONE);
-        Scenario stored = RunFile.read(RunFile.of(run, result).write(directory)).resolvedScenario();
+        RunFile stored = RunFile.read(RunFile.of(run, result).write(directory));
 
-        assertThat(stored.runtimeRevision()).isEqualTo(RuntimeRevision.LATEST);
-        assertThat(Runner.run(stored, 1).fingerprint()).isEqualTo(result.fingerprint());
+        assertThat(StoredScenario.revisionOf(stored.scenario())).isEqualTo(RuntimeRevision.LATEST);
+        assertThat(Runner.run(stored.resolvedScenario(), 1).fingerprint()).isEqualTo(result.fingerprint());
     }
 
     private static String fingerprint(String fields) {

@@ -1,7 +1,5 @@
 package dev.lockstep.history;
 
-import dev.lockstep.store.migration.StoredRevision;
-import dev.lockstep.store.migration.OmittedFields;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Splitter;
 import dev.lockstep.check.Undecided;
@@ -10,6 +8,8 @@ import dev.lockstep.data.NameOrder;
 import dev.lockstep.measure.Availability;
 import dev.lockstep.recording.RunLine;
 import dev.lockstep.recording.RunOrigin;
+import dev.lockstep.store.migration.OmittedFields;
+import dev.lockstep.store.migration.StoredRevision;
 import dev.lockstep.sweep.RunFigures;
 import dev.lockstep.threshold.RunThreshold;
 import java.sql.ResultSet;
@@ -146,7 +146,8 @@ final class RunQueries {
         JsonNode scenario = LockstepMapper.json().readTree(row.getString("content"));
         JsonNode result = LockstepMapper.json().readTree(row.getString("result"));
         RunOrigin origin = origin(row.getString("origin"));
-        OmittedFields.fillInResolved(scenario, origin == null ? StoredRevision.ofResult(result) : origin.runtimeRevision());
+        OmittedFields.fillInResolved(
+                scenario, origin == null ? StoredRevision.ofResult(result) : origin.runtimeRevision());
         return new StoredRunResult(run, scenario, result, thresholds, origin);
     }
 

@@ -12,6 +12,7 @@ import dev.lockstep.check.Undecided;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
@@ -141,6 +142,41 @@ class RecordedCheckTest {
 
         edited(file, tree -> ((ObjectNode) tree.at("/scenario/checks")).remove("custom"));
         assertThatThrownBy(() -> Simulations.replay(file)).hasMessageContaining("audit is no longer checked");
+    }
+
+    @Test
+    void aCapsuleOfAnEarlierRevisionPassesOnlyIfTheUsersClassesHaveChanged() throws IOException {
+        Path file =
+                edited(failure(Flaw.COMPUTED_NAME, 1, 1).write(directory), RecordedCheckTest::hideInEarlierRevision);
+        assertThatThrownBy(() -> Simulations.replay(file))
+                .isInstanceOf(AssertionError.class)
+                .hasMessageContainingAll("UNDECIDED", "is unchanged");
+
+        edited(file, tree -> tree.withObjectProperty("classes").put(Audit.class.getName(), "before the fix"));
+        Verdicts.assertPassed(Simulations.replay(file));
+
+        edited(file, tree -> tree.remove("classes"));
+        assertThatThrownBy(() -> Simulations.replay(file)).hasMessageContainingAll("UNDECIDED", "may be unchanged");
+    }
+
+    @Test
+    void anAssertionOfAnEarlierRevisionIsUndecidedUnlessItsRunRepeats() throws IOException {
+        Path file = edited(failure(Flaw.COMPUTED_NAME, 1, 1).write(directory), tree -> {
+            hideInEarlierRevision(tree);
+            tree.withObjectProperty("violation").put("invariant", Capsule.ASSERTION);
+        });
+        assertThatThrownBy(() -> Simulations.replay(file)).hasMessageContainingAll("UNDECIDED", "is unchanged");
+
+        String fingerprint =
+                Runner.run(Capsule.read(file).resolvedScenario(), 1).fingerprint();
+        edited(file, tree -> tree.put("fingerprint", fingerprint));
+        assertThat(Simulations.replay(file).fingerprint()).isEqualTo(fingerprint);
+    }
+
+    /** Makes the failure disappear, although no class has changed. */
+    private static void hideInEarlierRevision(ObjectNode capsule) {
+        capsule.withObjectProperty("scenario").put("runtimeRevision", RuntimeRevision.LATEST - 1);
+        ((ObjectNode) capsule.at("/scenario/checks/custom/0/settings")).put("flaw", "NONE");
     }
 
     @Test

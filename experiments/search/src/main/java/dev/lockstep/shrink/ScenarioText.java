@@ -1,6 +1,5 @@
 package dev.lockstep.shrink;
 
-import dev.lockstep.store.Capsule;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -14,6 +13,7 @@ import dev.lockstep.fault.Trigger;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.DefaultDuration;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.store.Capsule;
 import dev.lockstep.workload.ClosedLoop;
 import dev.lockstep.workload.OpenLoop;
 import dev.lockstep.workload.Script;
@@ -39,7 +39,11 @@ public final class ScenarioText {
 
     /** Returns the YAML to save for a capsule, which records the runtime revision in which it failed. */
     static String saved(Capsule capsule, Consumer<JsonNode> rewritePaths) {
-        return whole(capsule.resolvedScenario().toBuilder().savedIn(capsule.revision()).unvalidated(), rewritePaths);
+        return whole(
+                capsule.resolvedScenario().toBuilder()
+                        .savedIn(capsule.revision())
+                        .unvalidated(),
+                rewritePaths);
     }
 
     /** Returns the YAML including the name. Falls back to the full YAML if the minimal form does not round-trip. */

@@ -93,8 +93,8 @@ record TestSource(String className, String text) {
         boolean mayPassNone = scenario.clients() == 0 && !capsule.violation().isOfCheck();
         boolean needsHealing = !mayPassNone
                 && scenario.faults().flattened().anyMatch(fault -> fault.window() == null && fault.isHealed());
-        String yaml = JavaText.expression(
-                ScenarioText.saved(capsule, tree -> ProjectPaths.forTest(tree, directory)), INDENT);
+        String yaml =
+                JavaText.expression(ScenarioText.saved(capsule, tree -> ProjectPaths.forTest(tree, directory)), INDENT);
         return new TestSource(
                 className,
                 String.format(

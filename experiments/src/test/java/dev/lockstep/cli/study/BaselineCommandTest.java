@@ -14,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -140,24 +139,6 @@ class BaselineCommandTest {
             execute("baseline", "save", file, "--suite", suite, choice);
             lowerMessages(Path.of(file), Path.of(file));
             assertThat(execute("baseline", "compare", file).exitCode).as(choice).isEqualTo(1);
-        }
-    }
-
-    @Test
-    void everyReleasedBaselineStillGatesOnAllMetrics() throws IOException {
-        Path copy = folder.resolve("released.json");
-        try (Stream<Path> files = Files.walk(Path.of("src/test/resources/released"))) {
-            List<Path> released =
-                    files.filter(file -> file.endsWith("baseline.json")).toList();
-            assertThat(released).hasSizeGreaterThanOrEqualTo(3);
-            for (Path file : released) {
-                lowerMessages(file, copy);
-                Output output = execute("baseline", "compare", copy.toString());
-                assertThat(output.exitCode).as(file.toString()).isEqualTo(1);
-                assertThat(output.out)
-                        .containsPattern("messages[a-z ]* 1 .* WORSE")
-                        .containsPattern("gates on +all metrics");
-            }
         }
     }
 

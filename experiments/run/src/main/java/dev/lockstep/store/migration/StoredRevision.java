@@ -22,7 +22,7 @@ public final class StoredRevision {
     private StoredRevision() {}
 
     /** Returns the revision of the release that wrote a file which does not state it. */
-    public static int impliedBy(String lockstepVersion) {
+    private static int impliedBy(String lockstepVersion) {
         if (lockstepVersion.matches(".*\\+(5e15499|8bb952b|dc2fe39).*")) {
             return RuntimeRevision.FIRST;
         }
