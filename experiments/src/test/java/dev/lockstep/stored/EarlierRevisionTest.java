@@ -86,7 +86,9 @@ class EarlierRevisionTest {
         Files.writeString(
                 scenario, SCENARIO + ", network: {loss: 0.001}, runtimeRevision: " + EarlierRevision.NUMBER + "}");
 
-        assertThat(sweep(0, out, "--resume", "--verbose")).contains(COMMIT).doesNotContain(ORIGIN_NOTE);
+        assertThat(sweep(0, out, "--resume", "--verbose"))
+                .contains("stored runs of " + COMMIT)
+                .doesNotContain(ORIGIN_NOTE, "round trip");
         assertThat(out.resolve("runs.jsonl")).content().contains(FINGERPRINT);
 
         Files.writeString(scenario, SCENARIO + "}");
@@ -227,6 +229,20 @@ class EarlierRevisionTest {
         assertThat(run(1, "diff", out, current)).contains("the first event that differs:");
         imitateWithOtherRuns(out);
         assertThat(run(1, "diff", out, current)).contains("A is of " + COMMIT).doesNotContain("differs:");
+    }
+
+    @Test
+    void aTrendWhoseRunsDifferAcrossRevisionsNeitherFailsNorPasses() throws IOException {
+        Path database = folder.resolve("history.duckdb");
+        run(0, "run", scenario, "--history", database);
+        imitate(folder);
+        edit(folder, text -> text.replaceAll("(\"fingerprint\":\")\\w+", "$1" + FINGERPRINT));
+        edit(folder, text -> text.replaceAll("(\"latencyP50Millis\":)\\d+\\.[^,]*", "$10.001"));
+        run(0, "run", scenario, "--history", database);
+
+        assertThat(run(4, "history", "trends", "--fail-on=alert", "--history", database))
+                .contains("REVISION", COMMIT)
+                .doesNotContain("WORSE");
     }
 
     private Path shard(int number) {

@@ -41,7 +41,8 @@ import picocli.CommandLine.Option;
             "  MISSING   20%% fewer runs report a metric; counts as WORSE",
             "  REVISION  WORSE or CHANGED, but the simulator's behaviour has changed too",
             "",
-            "Alerts affect the exit code only with --fail-on, which exits with 2 if it has nothing to examine."
+            "Alerts affect the exit code only with --fail-on, which exits with 2 if it has nothing to examine,",
+            "and with 4 if the latest runs differ from those of an earlier runtime revision."
         })
 public final class HistoryTrendsCommand extends Subcommand {
 
@@ -144,10 +145,12 @@ public final class HistoryTrendsCommand extends Subcommand {
                         + " has no comparable value in the previous period for " + String.join(", ", uncompared));
             }
         }
-        return trends.stream().anyMatch(Trend::endsAcrossRevisions)
-                ? ExitCode.noVerdict(
-                        "the latest runs differ from the previous ones, which are of another runtime revision", session)
-                : ExitCode.HELD;
+        if (trends.stream().anyMatch(Trend::endsAcrossRevisions)) {
+            session.warn(
+                    "undecided: the latest runs differ from the previous ones, which are of another runtime revision");
+            return ExitCode.UNDECIDED;
+        }
+        return ExitCode.HELD;
     }
 
     /** Returns whether a {@code --fail-on} rule matches an alert for the latest period. Earlier periods are ignored. */
