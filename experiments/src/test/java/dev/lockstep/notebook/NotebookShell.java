@@ -2,6 +2,9 @@ package dev.lockstep.notebook;
 
 import dev.lockstep.experiment.Figure;
 import java.awt.Image;
+import java.awt.geom.AffineTransform;
+import java.awt.image.AffineTransformOp;
+import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -112,11 +115,20 @@ final class NotebookShell implements AutoCloseable {
     private static Output draw(Figure figure) {
         ByteArrayOutputStream png = new ByteArrayOutputStream();
         try {
-            ImageIO.write(figure.image(), "png", png);
+            ImageIO.write(halved(figure.image()), "png", png);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         return Output.chart(ChartDescription.of(figure), png.toByteArray());
+    }
+
+    /** A figure has the resolution of print, at which a few would exceed the size limit of a notebook. */
+    private static BufferedImage halved(BufferedImage image) {
+        AffineTransform half = AffineTransform.getScaleInstance(0.5, 0.5);
+        return new AffineTransformOp(half, AffineTransformOp.TYPE_BILINEAR)
+                .filter(
+                        image,
+                        new BufferedImage(image.getWidth() / 2, image.getHeight() / 2, BufferedImage.TYPE_INT_RGB));
     }
 
     private void add(Output output) {
