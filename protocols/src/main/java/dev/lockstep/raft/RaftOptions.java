@@ -86,31 +86,36 @@ public record RaftOptions(
 
     /** The default options, which apply wherever a scenario sets no value. */
     public static final RaftOptions DEFAULTS = new RaftOptions(
-                    // One to two seconds spans several intercontinental round trips (ten would take 3 s), and keeps
-                    // broadcastTime << electionTimeout (§5.6) on any terrestrial network.
-                    Duration.ofMillis(1000),
-                    // A range as wide as the minimum timeout makes split votes rare even with 150 ms round trips
-                    // (§9.3).
-                    Duration.ofMillis(2000),
-                    // Five heartbeats can be lost before the minimum election timeout expires.
-                    Duration.ofMillis(150),
-                    ElectionOptions.DEFAULTS,
-                    // As in production systems: a slow disk must not delay heartbeats.
-                    Persistence.BACKGROUND,
-                    ReplicationOptions.DEFAULTS,
-                    SnapshotOptions.DEFAULTS,
-                    SessionOptions.DEFAULTS,
-                    ReadOptions.DEFAULTS,
-                    // As long as the election timeout; see derivedFor.
-                    USUAL_RETRY,
-                    // Short compared with an election, but long enough not to flood the servers during one.
-                    Duration.ofMillis(50),
-                    // If clients never give up, every operation ends with a known outcome.
-                    Duration.ZERO,
-                    MembershipOptions.DEFAULTS,
-                    // A new cluster.
-                    InitialState.NONE)
-            .edited(draft -> draft.automatic = AutomaticFields.of(RETRY_TIMEOUT));
+            // One to two seconds spans several intercontinental round trips (ten would take 3 s), and keeps
+            // broadcastTime << electionTimeout (§5.6) on any terrestrial network.
+            Duration.ofMillis(1000),
+            // A range as wide as the minimum timeout makes split votes rare even with 150 ms round trips (§9.3).
+            Duration.ofMillis(2000),
+            // Five heartbeats can be lost before the minimum election timeout expires.
+            Duration.ofMillis(150),
+            ElectionOptions.DEFAULTS,
+            // As in production systems: a slow disk must not delay heartbeats.
+            Persistence.BACKGROUND,
+            ReplicationOptions.DEFAULTS,
+            SnapshotOptions.DEFAULTS,
+            SessionOptions.DEFAULTS,
+            ReadOptions.DEFAULTS,
+            // As long as the election timeout; see derivedFor.
+            USUAL_RETRY,
+            // Short compared with an election, but long enough not to flood the servers during one.
+            Duration.ofMillis(50),
+            // If clients never give up, every operation ends with a known outcome.
+            Duration.ZERO,
+            MembershipOptions.DEFAULTS,
+            // A new cluster.
+            InitialState.NONE,
+            false,
+            List.of(),
+            RequestOptions.DEFAULTS,
+            List.of(),
+            QuiescenceOptions.DEFAULTS,
+            GuardOptions.NONE,
+            AutomaticFields.of(RETRY_TIMEOUT));
 
     /**
      * Validates the options.
@@ -153,48 +158,6 @@ public record RaftOptions(
             throw new IllegalArgumentException(
                     "leaderPriorities=" + leaderPriorities + " must be empty unless elections.leadershipTransfer=true");
         }
-    }
-
-    /**
-     * Creates options with continuous timers, no leader priorities, no witnesses and {@link RequestOptions#DEFAULTS}.
-     */
-    public RaftOptions(
-            Duration electionTimeoutMin,
-            Duration electionTimeoutMax,
-            Duration heartbeatInterval,
-            ElectionOptions elections,
-            Persistence persistence,
-            ReplicationOptions replication,
-            SnapshotOptions snapshots,
-            SessionOptions sessions,
-            ReadOptions reads,
-            Duration retryTimeout,
-            Duration searchInterval,
-            Duration giveUpAfter,
-            MembershipOptions membership,
-            InitialState initialState) {
-        this(
-                electionTimeoutMin,
-                electionTimeoutMax,
-                heartbeatInterval,
-                elections,
-                persistence,
-                replication,
-                snapshots,
-                sessions,
-                reads,
-                retryTimeout,
-                searchInterval,
-                giveUpAfter,
-                membership,
-                initialState,
-                false,
-                List.of(),
-                RequestOptions.DEFAULTS,
-                List.of(),
-                QuiescenceOptions.DEFAULTS,
-                GuardOptions.NONE,
-                AutomaticFields.NONE);
     }
 
     /** A client that waited longer than the followers would add its timeout to every failover. */

@@ -19,7 +19,6 @@ import dev.lockstep.scenario.Scenario;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -71,22 +70,6 @@ public final class Thresholds {
     }
 
     /**
-     * Parses thresholds such as {@code latency.p95<500ms}, {@code failed<1%}, {@code throughput>=1000} or
-     * {@code elections=1}.
-     *
-     * @param protocolMetrics the names of the protocol-specific metrics
-     * @throws InvalidInputException for the first invalid threshold
-     */
-    public static Thresholds parse(List<String> texts, Collection<String> protocolMetrics) {
-        return parse(OPTION, texts, protocolMetrics);
-    }
-
-    /** Like {@link #parse(List, Collection)}, but error messages name {@code option} instead of {@code --threshold}. */
-    public static Thresholds parse(String option, List<String> texts, Collection<String> protocolMetrics) {
-        return parse(option, texts, MetricRegistry.ofNames(protocolMetrics));
-    }
-
-    /**
      * Parses thresholds on the metrics of a registry, such as {@code MetricRegistry.of(scenario)}, or {@link MetricRegistry#ofReal} for
      * the resources of a {@link RealRun}.
      *
@@ -102,15 +85,6 @@ public final class Thresholds {
         return new Thresholds(texts.stream()
                 .map(text -> Threshold.parse(option, text, metrics))
                 .toList());
-    }
-
-    /**
-     * Returns an error message for each invalid threshold.
-     *
-     * @param protocolMetrics the names of the protocol-specific metrics
-     */
-    public static List<String> problems(List<String> texts, Collection<String> protocolMetrics) {
-        return problems(texts, MetricRegistry.ofNames(protocolMetrics));
     }
 
     /** Returns an error message for each threshold that is invalid for the metrics of a registry. */

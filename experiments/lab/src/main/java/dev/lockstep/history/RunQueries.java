@@ -8,6 +8,8 @@ import dev.lockstep.data.NameOrder;
 import dev.lockstep.measure.Availability;
 import dev.lockstep.recording.RunLine;
 import dev.lockstep.recording.RunOrigin;
+import dev.lockstep.store.migration.OmittedFields;
+import dev.lockstep.store.migration.StoredRevision;
 import dev.lockstep.sweep.RunFigures;
 import dev.lockstep.threshold.RunThreshold;
 import java.sql.ResultSet;
@@ -131,18 +133,22 @@ final class RunQueries {
                 thresholds(run.substring(0, run.lastIndexOf('/')), found).getOrDefault(run, RunThresholds.UNKNOWN);
         return database
                 .query(
-                        row -> new StoredRunResult(
-                                found.get(0),
-                                LockstepMapper.json().readTree(row.getString("content")),
-                                LockstepMapper.json().readTree(row.getString("result")),
-                                thresholds,
-                                origin(row.getString("origin"))),
+                        row -> whole(found.get(0), thresholds, row),
                         "SELECT s.content, r.result, o.content AS origin FROM stored.run r"
                                 + " JOIN stored.scenario s USING (scenario_hash) LEFT JOIN stored.origin o USING (run)"
                                 + " WHERE r.run = ? LIMIT 1",
                         run)
                 .stream()
                 .findFirst();
+    }
+
+    private static StoredRunResult whole(RunRow run, RunThresholds thresholds, ResultSet row) throws SQLException {
+        JsonNode scenario = LockstepMapper.json().readTree(row.getString("content"));
+        JsonNode result = LockstepMapper.json().readTree(row.getString("result"));
+        RunOrigin origin = origin(row.getString("origin"));
+        OmittedFields.fillInResolved(
+                scenario, origin == null ? StoredRevision.ofResult(result) : origin.runtimeRevision());
+        return new StoredRunResult(run, scenario, result, thresholds, origin);
     }
 
     private static @Nullable RunOrigin origin(@Nullable String json) {

@@ -39,20 +39,19 @@ public record Trend(
         warnings = List.copyOf(warnings);
     }
 
-    /** Creates a trend without warnings. */
-    public Trend(
-            String scenario,
-            SortedMap<String, String> parameters,
-            String clock,
-            List<TrendPoint> points,
-            List<TrendAlert> alerts) {
-        this(scenario, parameters, clock, points, alerts, List.of());
-    }
-
     /** Returns whether the latest period has a value of a metric. */
     @Internal
     public boolean hasLatestValue(String metric) {
         return !points.isEmpty() && points.get(points.size() - 1).means().containsKey(metric);
+    }
+
+    /** Returns whether the runs of the latest period follow different ones of another runtime revision. */
+    @Internal
+    public boolean endsAcrossRevisions() {
+        return points.stream()
+                .filter(point ->
+                        point.from().equals(points.get(points.size() - 1).from()))
+                .anyMatch(TrendPoint::acrossRevisions);
     }
 
     /** Returns the metrics whose latest value has none to be compared with, as after an edit of the scenario or a redefinition. */

@@ -2,7 +2,7 @@ package dev.lockstep.scenario;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.RecordCopy;
-import dev.lockstep.data.StatedFields;
+import dev.lockstep.data.UnsetFields;
 import dev.lockstep.network.LinkOrdering;
 import dev.lockstep.network.NetworkConfig;
 import dev.lockstep.protocol.MixedTransports;
@@ -27,7 +27,7 @@ final class DefaultOrdering {
     /** Returns whether Java code has chosen the ordering, unlike in {@code NetworkConfig.defaults().withLoss(0.2)}. */
     private static boolean statesOrdering(NetworkConfig network) {
         return network.ordering() != LinkOrdering.IN_ORDER
-                || StatedFields.of(network).contains(ORDERING);
+                || UnsetFields.statedBy(network).contains(ORDERING);
     }
 
     /** Returns the network that replaces the current one. Unless it states an ordering, the protocol's own stays. */

@@ -13,6 +13,7 @@ import dev.lockstep.fault.Trigger;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.DefaultDuration;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.store.Capsule;
 import dev.lockstep.workload.ClosedLoop;
 import dev.lockstep.workload.OpenLoop;
 import dev.lockstep.workload.Script;
@@ -35,6 +36,15 @@ public final class ScenarioText {
             Pattern.compile("[\\x7f-\\x9f\\u2028\\u2029\\ufeff\\ufffe\\uffff\\p{Cs}]");
 
     private ScenarioText() {}
+
+    /** Returns the YAML to save for a capsule, which records the runtime revision in which it failed. */
+    static String saved(Capsule capsule, Consumer<JsonNode> rewritePaths) {
+        return whole(
+                capsule.resolvedScenario().toBuilder()
+                        .savedIn(capsule.revision())
+                        .unvalidated(),
+                rewritePaths);
+    }
 
     /** Returns the YAML including the name. Falls back to the full YAML if the minimal form does not round-trip. */
     static String whole(Scenario scenario, Consumer<JsonNode> rewritePaths) {

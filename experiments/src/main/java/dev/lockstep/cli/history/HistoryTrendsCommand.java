@@ -39,8 +39,10 @@ import picocli.CommandLine.Option;
             "  WORSE     a metric is more than 20%% worse than in the previous period",
             "  CHANGED   a metric without a better direction changed by more than 20%%",
             "  MISSING   20%% fewer runs report a metric; counts as WORSE",
+            "  REVISION  WORSE or CHANGED, but the simulator's behaviour has changed too",
             "",
-            "Alerts affect the exit code only with --fail-on, which exits with 2 if it has nothing to examine."
+            "Alerts affect the exit code only with --fail-on, which exits with 2 if it has nothing to examine,",
+            "and with 4 if the latest runs differ from those of an earlier runtime revision."
         })
 public final class HistoryTrendsCommand extends Subcommand {
 
@@ -143,6 +145,11 @@ public final class HistoryTrendsCommand extends Subcommand {
                         + " has no comparable value in the previous period for " + String.join(", ", uncompared));
             }
         }
+        if (trends.stream().anyMatch(Trend::endsAcrossRevisions)) {
+            session.warn(
+                    "undecided: the latest runs differ from the previous ones, which are of another runtime revision");
+            return ExitCode.UNDECIDED;
+        }
         return ExitCode.HELD;
     }
 
@@ -157,7 +164,7 @@ public final class HistoryTrendsCommand extends Subcommand {
                         .anyMatch(alert -> failOn.stream().anyMatch(rule -> rule.covers(alert.rule())));
     }
 
-    /** The values of {@code --fail-on}: a specific alert, or any alert. */
+    /** The values of {@code --fail-on}: a specific alert, or any that is about the system. */
     enum FailOn {
         ALERT,
         OUTLIERS,
@@ -167,7 +174,9 @@ public final class HistoryTrendsCommand extends Subcommand {
         MISSING;
 
         boolean covers(TrendAlert.Rule rule) {
-            return this == ALERT || name().equals(rule.name()) || (this == WORSE && rule == TrendAlert.Rule.MISSING);
+            return (this == ALERT && rule != TrendAlert.Rule.REVISION)
+                    || name().equals(rule.name())
+                    || (this == WORSE && rule == TrendAlert.Rule.MISSING);
         }
 
         @Override

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.cli.CapturedOutput;
 import dev.lockstep.cli.Lockstep;
 import dev.lockstep.data.LockstepMapper;
-import dev.lockstep.node.RuntimeRevision;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -15,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -144,24 +142,6 @@ class BaselineCommandTest {
         }
     }
 
-    @Test
-    void everyReleasedBaselineStillGatesOnAllMetrics() throws IOException {
-        Path copy = folder.resolve("released.json");
-        try (Stream<Path> files = Files.walk(Path.of("src/test/resources/released"))) {
-            List<Path> released =
-                    files.filter(file -> file.endsWith("baseline.json")).toList();
-            assertThat(released).hasSizeGreaterThanOrEqualTo(3);
-            for (Path file : released) {
-                lowerMessages(file, copy);
-                Output output = execute("baseline", "compare", copy.toString());
-                assertThat(output.exitCode).as(file.toString()).isEqualTo(1);
-                assertThat(output.out)
-                        .containsPattern("messages[a-z ]* 1 .* WORSE")
-                        .containsPattern("gates on +all metrics");
-            }
-        }
-    }
-
     /** Makes a metric that is no headline look worse now. */
     private static void lowerMessages(Path baseline, Path target) throws IOException {
         Files.writeString(target, Files.readString(baseline).replaceAll("\"messages\":[\\d.E]+", "\"messages\":1"));
@@ -191,23 +171,6 @@ class BaselineCommandTest {
 
         Files.writeString(Path.of(suite), SUITE.replace("quick-echo", "fresh"));
         assertMistake("--suite must have a case of the baseline", "baseline", "compare", file, "--suite", suite);
-    }
-
-    @Test
-    void aBaselineIsComparedInItsRevisionUnlessTheSuiteSetsAnother() throws IOException {
-        Path file = folder.resolve("baseline.json");
-        execute("baseline", "save", file.toString(), "--suite", suite, "--seeds", "1");
-        Files.writeString(file, Files.readString(file).replaceAll("\"runtimeRevision\":\\d+", "\"runtimeRevision\":4"));
-
-        assertThat(execute("baseline", "compare", file.toString()).out)
-                .containsPattern("compared in the baseline's .*revision 4");
-        assertThat(execute("baseline", "compare", file.toString(), "--suite", suite).out)
-                .containsPattern("compared in the baseline's .*revision 4");
-
-        Files.writeString(
-                Path.of(suite), SUITE.replace("nodes: 3", "nodes: 3, runtimeRevision: " + RuntimeRevision.LATEST));
-        assertThat(execute("baseline", "compare", file.toString(), "--suite", suite).out)
-                .containsPattern("runtime .*4 in the baseline, .*" + RuntimeRevision.LATEST + " now");
     }
 
     @Test

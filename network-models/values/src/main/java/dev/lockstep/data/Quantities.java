@@ -41,22 +41,6 @@ public final class Quantities {
         }
     }
 
-    /** Checks that a finite number is at least another. */
-    static void requireAtLeast(String name, double value, String otherName, double other) {
-        requireFinite(name, value);
-        if (value < other) {
-            throw invalid(name, value, "must not be below " + otherName + "=" + other);
-        }
-    }
-
-    /** Checks that a finite number is greater than another. */
-    static void requireAbove(String name, double value, String otherName, double other) {
-        requireFinite(name, value);
-        if (value <= other) {
-            throw invalid(name, value, "must be above " + otherName + "=" + other);
-        }
-    }
-
     /** Checks that a number is finite and positive. */
     public static void requirePositive(String name, double value) {
         if (!(value > 0 && value < Double.POSITIVE_INFINITY)) {
@@ -75,13 +59,6 @@ public final class Quantities {
     public static void requireProbability(String name, double value) {
         if (!(value >= 0 && value <= 1)) {
             throw invalid(name, value, "must be a probability between 0 and 1");
-        }
-    }
-
-    /** Checks that a number is finite. */
-    static void requireFinite(String name, double value) {
-        if (!Double.isFinite(value)) {
-            throw invalid(name, value, "must be a finite number");
         }
     }
 

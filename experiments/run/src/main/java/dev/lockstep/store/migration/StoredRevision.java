@@ -22,11 +22,16 @@ public final class StoredRevision {
     private StoredRevision() {}
 
     /** Returns the revision of the release that wrote a file which does not state it. */
-    public static int impliedBy(String lockstepVersion) {
+    private static int impliedBy(String lockstepVersion) {
         if (lockstepVersion.matches(".*\\+(5e15499|8bb952b|dc2fe39).*")) {
             return RuntimeRevision.FIRST;
         }
         return lockstepVersion.contains("+df2b22c") ? LAST_UNSTORED : LAST_IMPLIED;
+    }
+
+    /** Returns the revision of a result in the run database, or the last one that results did not state. */
+    public static int ofResult(JsonNode result) {
+        return result.path(ScenarioTree.REVISION).asInt(LAST_IMPLIED);
     }
 
     /** The version names a JDK if the run used the thread runtime. All other runs are the same in revisions 1 to 4. */
