@@ -11,8 +11,10 @@ final class Authentication {
     private final int receivers;
     private final boolean signs;
     private final Key key;
-    private final Authenticator macsForAll;
+
+    /** Without multicast, each copy of a message that is not forwarded carries only the MAC for its receiver. */
     private final Authenticator macForOne;
+
     private final Authenticator directSignature;
 
     Authentication(NodeContext context, Quorums quorums, PbftOptions.Authentication kind, int incarnation) {
@@ -20,7 +22,6 @@ final class Authentication {
         receivers = quorums.replicas() - 1;
         signs = kind == PbftOptions.Authentication.SIGNATURES;
         key = Key.of(context, incarnation);
-        macsForAll = key.codes(receivers);
         macForOne = key.codes(1);
         directSignature = key.signature();
     }
@@ -41,18 +42,18 @@ final class Authentication {
             return key.sign(content);
         }
         context.charge(CpuWork.MAKE_MAC, receivers);
-        return macsForAll;
+        return macForOne;
     }
 
     /** Recreates the authenticator of a message sent before a crash, so that the replica can count its own vote. */
     Authenticator recreate(long content) {
-        return signs ? key.sign(content) : macsForAll;
+        return signs ? key.sign(content) : macForOne;
     }
 
     /** Authenticates a message to all other replicas that is never forwarded. */
     Authenticator directForAll(NodeContext context) {
         context.charge(signs ? CpuWork.SIGN : CpuWork.MAKE_MAC, signs ? 1 : receivers);
-        return signs ? directSignature : macsForAll;
+        return signs ? directSignature : macForOne;
     }
 
     /** Authenticates a message to all other replicas that may be forwarded. The result is bound to the content. */
