@@ -46,9 +46,11 @@ public final class WindowBounds {
      * @param clientsReadyNanos when the last of many clients is expected to have made its first request
      * @param maxFillingNanos the most time that a load which begins at the first success gets for its first responses. It gets as
      *     long as the start-up took, which includes one latency
+     * @param slowStartNanos the time after the first success in which new connections open their congestion windows
      */
-    public record Allowances(long protocolReadyNanos, long clientsReadyNanos, long maxFillingNanos) {
-        public static final Allowances NONE = new Allowances(0, 0, 0);
+    public record Allowances(
+            long protocolReadyNanos, long clientsReadyNanos, long maxFillingNanos, long slowStartNanos) {
+        public static final Allowances NONE = new Allowances(0, 0, 0, 0);
     }
 
     /**
@@ -99,7 +101,7 @@ public final class WindowBounds {
         long fillingNanos = Math.min(readyNanos - startup.firstInvokedNanos(), allowances.maxFillingNanos);
         long servingNanos = Math.max(
                 after(Math.max(readyNanos, allowances.clientsReadyNanos), settlingNanos),
-                after(readyNanos, fillingNanos));
+                after(readyNanos, Math.max(fillingNanos, allowances.slowStartNanos)));
         long undisturbedNanos =
                 Math.max(servingNanos, Math.min(allowances.protocolReadyNanos, firstDisturbanceNanos()));
         return Math.max(load.startNanos(), Math.min(undisturbedNanos, disturbedOpeningNanos()));
