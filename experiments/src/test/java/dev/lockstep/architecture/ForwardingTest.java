@@ -79,9 +79,6 @@ class ForwardingTest {
             new Exemption(
                     "PbftInvariants.(name|interests|observe|finish|undecided|examined) .*",
                     "dispatches to its parts through a table, and also refers to one directly"),
-            new Exemption(
-                    "Backpressure.Buffered.(message|postpone|original|copyTo) .*",
-                    "keeps the message and its release time, which the delegate lacks"),
             new Exemption(".*\\.requiredEvents .*", "only the ApplicationCheck directly around an invariant reads it"),
             new Exemption(
                     "ApplicationCheck.(examined|undecided) .*",

@@ -49,13 +49,6 @@ enum Cause {
     /** Plumtree grafts one more link for each {@code graftTimeout} within a round trip. */
     REPEATED_GRAFTS,
 
-    /** An artifact that a note reports: constant delays, with a constant fsync or a batch delay, lock a closed loop in step. */
-    CONSTANT_TIMES {
-        @Override
-        boolean appliesTo(Flag flag) {
-            return isNoted(flag, RunNote.Kind.CONSTANT_TIMES);
-        }
-    },
     /** An artifact that a note reports: the failover limit grows with the round trip, so a short outage stops counting. */
     UNEQUAL_LIMITS {
         @Override

@@ -85,7 +85,7 @@ class CurvesTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"CONSTANT_TIMES", "UNEQUAL_LIMITS", "STARTUP_BACKLOG", "CHANCE"})
+    @EnumSource(names = {"UNEQUAL_LIMITS", "STARTUP_BACKLOG", "CHANCE"})
     void aCauseWithATestDoesNotCoverAnotherStep(Cause cause) {
         Curve curve = Curve.named("rumor/push/periodMs");
 

@@ -96,7 +96,6 @@ class SweepExecutionTest {
                 "recoveryMaxSeconds",
                 "peakRecoverySeconds",
                 "retryAmplification",
-                "tcpRateExcess",
                 "appendAvailability",
                 "compareAndSetAvailability",
                 "deleteAvailability",
