@@ -33,7 +33,7 @@ public record LogNormal(double logMean, double logDeviation) implements Distribu
 
     @Override
     public double sample(long bits) {
-        return StrictMath.exp(logMean + logDeviation * Ziggurat.normal(bits));
+        return FastExp.of(logMean + logDeviation * Ziggurat.normal(bits));
     }
 
     @Override

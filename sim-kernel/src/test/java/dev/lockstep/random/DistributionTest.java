@@ -175,7 +175,7 @@ class DistributionTest {
                         Arrays.stream(samples(distribution, 9, 20_000)).mapToLong(Double::doubleToLongBits))
                 .reduce(0, Mix::mix);
 
-        assertThat(hash).isEqualTo(-2963820599480472511L);
+        assertThat(hash).isEqualTo(5878150197083693123L);
     }
 
     @Test
