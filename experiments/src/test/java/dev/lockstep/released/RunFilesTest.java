@@ -47,6 +47,14 @@ class RunFilesTest {
     }
 
     @Test
+    void aRunWithANoteThatNoRunHasAnyMoreOpensWhole() throws IOException {
+        Path file = FORMATS.resolve("4c4e9e5ab/noted/run/run.json");
+
+        assertThat(tree(file).toString()).contains("CONSTANT_TIMES");
+        assertWhole(tree(file), RunFile.read(file));
+    }
+
+    @Test
     void aResultOfRealThreadsOpensWhole() throws IOException {
         JsonNode stored = tree(FORMATS.resolve("4c4e9e5ab/real/run.json")).path("real");
 

@@ -42,6 +42,7 @@ class SweepFilesTest {
         "df2b22c/project/shard-2, 4, 1",
         "97b98fb04/sweep, 6, 4",
         "4c4e9e5ab/sweep, 10, 4",
+        "4c4e9e5ab/noted/sweep, 10, 2",
         "4c4e9e5ab/shard-2, 10, 2",
         "4c4e9e5ab/unfinished, 10, 2"
     })
@@ -99,6 +100,17 @@ class SweepFilesTest {
         assertThat(StoredSweep.read(merged).lockstepVersion()).isEqualTo(whole.lockstepVersion());
         assertThat(StoredSweep.read(merged).runtimeRevision()).isEqualTo(whole.runtimeRevision());
         assertThat(identities(merged)).isEqualTo(identities(directory.resolve("sweep")));
+    }
+
+    @Test
+    void aSweepKeepsAMetricAndANoteThatNoRunHasAnyMore() throws IOException {
+        Path stored = FORMATS.resolve("4c4e9e5ab/noted/sweep");
+
+        assertThat(StoredSweep.read(stored).readRuns(stored).get(1).figures())
+                .containsEntry("tcpRateExcess", 8.296820017840746);
+        assertThat(execute(0, "merge", stored, "--out", directory.resolve("merged")))
+                .contains("ran 2 of these runs");
+        assertThat(directory.resolve("merged/runs.jsonl")).content().contains("CONSTANT_TIMES", "tcpRateExcess");
     }
 
     @Test

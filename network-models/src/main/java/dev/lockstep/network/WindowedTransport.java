@@ -23,6 +23,12 @@ final class WindowedTransport implements Transport {
     /** The tag of a pair that has a stream. */
     private static final long HAS_STREAM = PairTable.HELD;
 
+    /**
+     * The packets that a partition holds back stay in flight, unless they are this far apart. Such a backlog is small, and a
+     * partition would otherwise give a quadratic number of pairs a stream.
+     */
+    private static final long SPARSE_NANOS = 500_000_000;
+
     private static final int MIN_SWEEP = 1_024;
 
     private final Shaper shaper;
@@ -66,8 +72,8 @@ final class WindowedTransport implements Transport {
             round = PairTable.NONE;
         }
         if (round < nowNanos) {
-            // packets that a partition holds back stay in flight
-            long unacknowledged = round != PairTable.NONE && pairs.isHeld(from, to) ? round & COUNT : 0;
+            boolean isBusy = round != PairTable.NONE && nowNanos - round < SPARSE_NANOS;
+            long unacknowledged = isBusy && pairs.isHeld(from, to) ? round & COUNT : 0;
             round = ((nowNanos + shared.timing().roundTripNanos(from, to, nowNanos)) & ~COUNT) | unacknowledged;
         }
         int earlier = (int) (round & COUNT);

@@ -22,8 +22,8 @@ public interface Postponed extends Transmission {
         return this;
     }
 
-    /** Restores the transmission to this receiver, of those whose {@link #original} this is. */
-    default Postponed copyTo(int to) {
+    /** Restores the transmission to this receiver at this time, of those whose {@link #original} this is. */
+    default Postponed copyTo(int to, long sentNanos) {
         return this;
     }
 }

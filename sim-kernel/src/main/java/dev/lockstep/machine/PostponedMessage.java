@@ -30,13 +30,13 @@ public abstract class PostponedMessage implements Postponed {
         this.sender = sender;
     }
 
-    /** Creates the transmission of the same broadcast to another receiver. */
-    protected PostponedMessage(PostponedMessage original, int to) {
+    /** Creates the transmission of the same broadcast to another receiver, which may have left later. */
+    protected PostponedMessage(PostponedMessage original, int to, long sentNanos) {
         this.from = original.from;
         this.to = to;
         this.message = original.message;
         this.sizeBytes = original.sizeBytes;
-        this.sentNanos = original.sentNanos;
+        this.sentNanos = sentNanos;
         this.sender = original.sender;
         this.key = sender.keys.firstTransmission(from, to, sentNanos);
     }
@@ -46,8 +46,7 @@ public abstract class PostponedMessage implements Postponed {
     public final boolean isOriginalOfCurrent() {
         return message == sender.payload()
                 && from == sender.from()
-                && sentNanos == sender.sentNanos()
-                && sender.key() == sender.keys.firstTransmission(from, sender.to(), sentNanos);
+                && sender.key() == sender.keys.firstTransmission(from, sender.to(), sender.sentNanos());
     }
 
     /** Schedules the delivery of the message, which may be corrupted, at the given time. */

@@ -12,15 +12,15 @@ import dev.lockstep.scenario.RunNotes;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.scenario.ScenarioTree;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class NoteReportTest {
     private static final String CRASH = "duration: 14s, faults: [crash: {node: leader, at: 5s}], ";
@@ -31,10 +31,12 @@ class NoteReportTest {
     private static final String WAN =
             "duration: 5s, network: {topology: {regions: {names: [us-east-1, eu-west-1, us-west-2]}}}";
 
+    static Stream<Kind> listedKinds() {
+        return Stream.of(Kind.values()).filter(Kind::isListed);
+    }
+
     @ParameterizedTest
-    @EnumSource(
-            mode = EnumSource.Mode.EXCLUDE,
-            names = {"RETIRED", "NETWORK_LOSS"})
+    @MethodSource("listedKinds")
     void everyKindIsReportedOnceWithItsRunsInEveryFormat(Kind kind) {
         NoteCounts counts = new NoteCounts();
         counts.add("a", List.of(), stored(List.of(new RunNote(kind, "QUOTA", 0.5))));
@@ -93,39 +95,6 @@ class NoteReportTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {
-                "disk.fsync=1ms | true",
-                "disk.fsync={uniform: {min: 1ms, max: 1ms}} | true",
-                "disk.fsync=1ms;protocol=pbft | true",
-                "disk.fsync=1ms;groups=2;nodes=6 | true",
-                "disk.fsync=1ms;clients=1;workload.closedLoop.outstanding=4 | true",
-                "overrides=[{nodes: [0, 1, 2], disk: {fsync: 1ms}}] | true",
-                "overrides=[{nodes: [0], disk: {fsync: 1ms}}] | false",
-                "nodes=5 | false",
-                "options.replication.batchDelay=2ms | true",
-                "options.replication.batchDelay=2ms;network.latency={uniform: {min: 200us, max: 300us}} | false",
-                "disk.fsync={logNormal: {median: 1ms, p90: 1300us}} | false",
-                "disk={fsync: 0s, writeByteNanos: 0} | false",
-                "disk.fsync=1ms;clients=1 | false",
-                "disk.fsync=1ms;workload={openLoop: {rate: 100}} | false",
-                "disk.fsync=1ms;workload.closedLoop.thinkTime={exponential: {mean: 1ms}} | false",
-                "disk.fsync=1ms;network.loss=0.01 | false",
-                "disk.fsync=1ms;network.topology.mesh.clientDelay={exponential: {mean: 1ms}} | false",
-                "disk.fsync=1ms;network={topology: {regions: {names: [us-east-1, eu-west-1]}}} | false"
-            })
-    void aClosedLoopIsNotedIfNoneOfItsTimesVaries(String changes, boolean isNoted) {
-        Scenario scenario = ScenarioTree.parse("{protocol: raft, nodes: 3, duration: 2s, workload: {closedLoop: {}}}")
-                .with(List.of(changes.replace("pbft", "pbft;nodes=4").split(";")))
-                .bind();
-
-        assertThat(NoteText.of(scenario, Runner.run(scenario, 1)).stream()
-                        .anyMatch(note -> note.contains("constant delays")))
-                .isEqualTo(isNoted);
-    }
-
-    @ParameterizedTest
     @CsvSource({
         "b, 100ms, true, downtimeSeconds, true",
         "b, 100ms, true, outageMaxSeconds, true",
@@ -154,7 +123,7 @@ class NoteReportTest {
 
     @Test
     void aStoredNoteOfADeletedKindIsReadAndOmitted() {
-        assertThat(stored(List.of(new RunNote(Kind.RETIRED, "retryTimeout=2s", 0)))
+        assertThat(stored(List.of(new RunNote(Kind.RETRY_BEFORE_ELECTION, "retryTimeout=2s", 0)))
                         .all())
                 .isEmpty();
     }
