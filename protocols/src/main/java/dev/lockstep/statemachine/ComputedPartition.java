@@ -1,5 +1,6 @@
 package dev.lockstep.statemachine;
 
+import java.util.function.IntConsumer;
 import dev.lockstep.node.Payloads;
 import dev.lockstep.protocol.InitialRecords;
 import dev.lockstep.protocol.Value;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * A small partition of unmodified {@link InitialRecords}, stored as their record numbers. It represents a
  * {@link Branch}, which is built when a write descends into it. Immutable.
  */
-final class ComputedPartition implements Payloads.Holder {
+final class ComputedPartition implements Payloads.Holder, InitialRecords.Unbuilt {
 
     /** Bounds the work of the first write to a partition. */
     private static final int MAX_RECORDS = 128;
@@ -57,6 +58,18 @@ final class ComputedPartition implements Payloads.Holder {
     @Override
     public byte @Nullable [] payload() {
         return null;
+    }
+
+    @Override
+    public InitialRecords records() {
+        return records;
+    }
+
+    @Override
+    public void forEachNumber(IntConsumer action) {
+        for (int number : numbers) {
+            action.accept(number);
+        }
     }
 
     int count() {

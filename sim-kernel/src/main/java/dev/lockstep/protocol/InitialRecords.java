@@ -1,5 +1,6 @@
 package dev.lockstep.protocol;
 
+import java.util.function.IntConsumer;
 import dev.lockstep.node.Internal;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -10,8 +11,18 @@ import org.jspecify.annotations.Nullable;
  */
 public final class InitialRecords {
 
+    /** Records that a store contains without having built their objects. */
+    @Internal
+    public interface Unbuilt {
+        InitialRecords records();
+
+        void forEachNumber(IntConsumer action);
+    }
+
     /** An empty store. */
     public static final InitialRecords NONE = new InitialRecords(0, 1, 0, 0);
+
+    private static final int MAX_TEXT_LENGTH = ("r" + Integer.MAX_VALUE + ";").length();
 
     // the record numbers are first, first + step, ... below end
     private final int first;
@@ -101,6 +112,17 @@ public final class InitialRecords {
             }
         }
         return number >= first && (number - first) % step == 0 ? value((int) number) : null;
+    }
+
+    /** Returns the number of the record that has this value, or -1. */
+    @Internal
+    public int numberOf(Value value) {
+        String text = value.length() > MAX_TEXT_LENGTH ? "" : value.text();
+        if (!text.startsWith("r") || !text.endsWith(";")) {
+            return -1;
+        }
+        String digits = text.substring(1, text.length() - 1);
+        return value.equals(valueOf("k" + digits)) ? Integer.parseInt(digits) : -1;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.lockstep.memory;
 
+import dev.lockstep.protocol.InitialRecords;
 import dev.lockstep.node.Payloads;
 import dev.lockstep.protocol.Value;
 import java.io.ByteArrayOutputStream;
@@ -51,6 +52,7 @@ final class ObjectGraph {
     private final FieldSize root = new FieldSize();
     private final ObjectWalk walk = new ObjectWalk();
     private final Deque<FieldSize> pendingPaths = new ArrayDeque<>();
+    private final UnbuiltRecords unbuilt = new UnbuiltRecords();
     private Predicate<Object> isData = object -> false;
     private Set<Object> stored = Set.of();
     private ObjLongConsumer<String> byClass = (name, bytes) -> {};
@@ -128,6 +130,7 @@ final class ObjectGraph {
             }
             visit(walk.next(), pendingPaths.remove());
         }
+        unbuilt.count(layout, walk.reached());
         return Optional.of(root);
     }
 
@@ -184,6 +187,10 @@ final class ObjectGraph {
                 shape.primitiveBytes(), shape.references().size() - (isHolder && layout.isModel() ? 1 : 0));
         if (layout.isModel() && object instanceof Value value) {
             path.add(bytes + layout.arrayBytes(value.sizeBytes()), 1);
+            return;
+        }
+        if (layout.isModel() && object instanceof InitialRecords.Unbuilt part) {
+            unbuilt.add(part, path);
             return;
         }
         byClass.accept(type.getName(), bytes);

@@ -1,5 +1,11 @@
 package dev.lockstep.memory;
 
+import static org.assertj.core.api.Assertions.withinPercentage;
+import dev.lockstep.statemachine.KeyValueStore;
+import dev.lockstep.protocol.KeyValueOperation;
+import dev.lockstep.protocol.InitialRecords;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -14,7 +20,6 @@ import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
-import dev.lockstep.scenario.engine.EarlyWarnings;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -88,10 +93,39 @@ class MemoryLimitsTest {
     }
 
     @Test
-    void aWarningSaysThatPreloadedRecordsDoNotCount() {
+    void preloadedRecordsCountAgainstTheLimit() {
         Scenario scenario = Scenario.fromYaml("{protocol: raft, preload: {size: 40MB}, memory: {limit: 16MiB}}");
 
-        assertThat(EarlyWarnings.of(List.of(scenario))).anyMatch(warning -> warning.contains("preloaded records"));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> Runner.run(scenario, 1))
+                .withMessageMatching("memory.limit=16MiB must be at least 4\\d.* MiB, the size of replica 0 when idle");
+    }
+
+    @Tag("ci")
+    @ParameterizedTest
+    @ValueSource(strings = {"raft", "pbft"})
+    void readsAndWritesOfFewKeysDoNotCountTheirPreloadedNeighboursTwice(String protocol) {
+        Scenario scenario = Scenario.fromYaml("{protocol: " + protocol + ", nodes: 4, duration: 4s, memory: {limit: 1GiB},"
+                + " preload: {records: 4000, valueSize: 10kB}, workload: {openLoop: {rate: 100,"
+                + " operations: {valueSize: 10B, keys: {count: 4000}}}}}");
+
+        assertThat(Runner.run(scenario, 1).measures().get(MemoryMetrics.MAX).doubleValue())
+                .isBetween(4000 * 10_000.0, 4000 * 10_500.0);
+    }
+
+    @Test
+    void aPreloadedRecordIsAsLargeAsAWrittenOne() {
+        InitialRecords records = InitialRecords.of(5000, 16);
+        KeyValueStore written = new KeyValueStore();
+        records.numbers().forEach(number -> written.apply(new KeyValueOperation.Put(records.key(number), records.value(number))));
+
+        assertThat(bytesOf(new KeyValueStore(records))).isCloseTo(bytesOf(written), withinPercentage(5));
+    }
+
+    private static long bytesOf(Object state) {
+        ObjectGraph graph = NodeSizes.withinNodes(HeapLayout.MODEL);
+        graph.add("", state);
+        return graph.measure(work -> true).orElseThrow().totalBytes();
     }
 
     private static RunResult jump(String... assignments) {

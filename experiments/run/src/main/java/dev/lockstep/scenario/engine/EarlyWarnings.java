@@ -2,7 +2,6 @@ package dev.lockstep.scenario.engine;
 
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.DefaultDuration;
-import dev.lockstep.scenario.ReplicaSettings;
 import dev.lockstep.scenario.Scenario;
 import java.util.List;
 import java.util.Optional;
@@ -14,7 +13,6 @@ public final class EarlyWarnings {
 
     private static final List<Function<Scenario, Optional<String>>> KINDS = List.of(
             scenario -> new ClusterMemory(scenario).warning(),
-            EarlyWarnings::ofPreload,
             DefaultDuration::simulationWarning);
 
     private EarlyWarnings() {}
@@ -24,13 +22,5 @@ public final class EarlyWarnings {
         return KINDS.stream()
                 .flatMap(kind -> scenarios.stream().map(kind).flatMap(Optional::stream).findFirst().stream())
                 .toList();
-    }
-
-    private static Optional<String> ofPreload(Scenario scenario) {
-        return scenario.preload() != null
-                        && !ReplicaSettings.memoryLimits(scenario).isEmpty()
-                ? Optional.of("preloaded records count against memory.limit only once they are written:"
-                        + " subtract their size from the limit")
-                : Optional.empty();
     }
 }
