@@ -41,7 +41,9 @@ class DefaultDurationTest {
             {openLoop: {rate: {burst: {base: 1, peak: 9, every: 2m, lasts: 4s}}}}     | 1m
             {closedLoop: {joinOver: 2m}}                                              | 131s
             {renewals: {load: {openLoop: {stop: 2m}}}}                                | 130s
-            {openLoop: {rate: 5, start: 55s}}                                         | 1m
+            {openLoop: {rate: 5, start: 50s}}                                         | 1m
+            {openLoop: {rate: 5, start: 59s}}                                         | 69s
+            {closedLoop: {start: 5m}}                                                 | 310s
             """)
     void itCoversTheWorkload(String workload, String duration) {
         assertThat(Scenario.fromYaml("{protocol: raft, workload: " + workload + "}")
@@ -66,6 +68,12 @@ class DefaultDurationTest {
                 .containsOnly(TWICE_AS_FAST);
         assertThat(read.toBuilder().workload(Workloads.openLoop(1)).build().duration())
                 .isEqualTo(MINUTE);
+    }
+
+    @Test
+    void itOutlastsTheJoinsOfAnOverlay() {
+        assertThat(Scenario.fromYaml("{protocol: broadcast, options: {joinWindow: 2m}}").duration())
+                .isEqualTo(Duration.ofSeconds(131));
     }
 
     @Test
