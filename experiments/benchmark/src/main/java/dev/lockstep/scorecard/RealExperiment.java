@@ -3,7 +3,6 @@ package dev.lockstep.scorecard;
 import dev.lockstep.realtime.HeapUse;
 import dev.lockstep.realtime.Threads;
 import dev.lockstep.scenario.Checks;
-import dev.lockstep.scenario.CryptographyUse;
 import dev.lockstep.scenario.Instruments;
 import dev.lockstep.scenario.Machinery;
 import dev.lockstep.scenario.MissingPayloads;
@@ -85,11 +84,6 @@ final class RealExperiment {
             trial.put(Criterion.JVM_HEAP, values.get(ResourceValues.HEAP_PER_REPLICA), "not measured");
             if (!MissingPayloads.hasPayloads(result.measures())) {
                 trial.caveat(CRITERIA, run.payloadWarning().orElse("the JVM metrics omit the bytes of values"));
-            }
-            if (result.cryptography() == CryptographyUse.OMITTED) {
-                trial.caveat(
-                        CRITERIA,
-                        "the JVM metrics omit digests, MACs and signatures; real --cryptography executes them");
             }
             if (result.caveats().stream().anyMatch(note -> note.kind() == RunNote.Kind.OMITTED_WORKERS)) {
                 trial.caveat(

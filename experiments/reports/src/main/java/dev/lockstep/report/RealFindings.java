@@ -1,5 +1,6 @@
 package dev.lockstep.report;
 
+import dev.lockstep.scenario.CryptographyUse;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.measure.Degradation;
 import dev.lockstep.page.Tone;
@@ -98,8 +99,10 @@ final class RealFindings {
 
     /** Returns the notes that only a real run can have. Interference also explains a busy machine and a falling throughput. */
     private static List<String> notes(RealResult real) {
-        List<String> notes = new ArrayList<>(CryptographyNote.of(real));
-        notes.addAll(RealWindow.faultInWarmUp(real));
+        List<String> notes = new ArrayList<>(RealWindow.faultInWarmUp(real));
+        if (real.cryptography() == CryptographyUse.OMITTED) {
+            notes.add("signatures, MACs and digests are omitted, also in virtual time");
+        }
         if (real.whyInvalid().isEmpty() && isSaturated(real)) {
             notes.add("the replicas, their clients and the network competed for this machine's cores"
                     + (real.ranOnProcesses() ? "" : "; 'lockstep predict' takes that into account"));

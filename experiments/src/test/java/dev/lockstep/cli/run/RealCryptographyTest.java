@@ -1,5 +1,6 @@
 package dev.lockstep.cli.run;
 
+import java.io.UncheckedIOException;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -34,7 +35,7 @@ class RealCryptographyTest {
     @ParameterizedTest
     @ValueSource(strings = {"real", "predict"})
     void omittedCryptographyIsReportedAndNotSimulated(String command) throws IOException {
-        assertThat(execute(command, "pbft")).contains("digests are omitted");
+        assertThat(execute(command, "pbft", "--no-cryptography")).contains("digests are omitted");
         assertThat(directory.resolve("page.md")).content(UTF_8).contains("digests are omitted");
         assertThat(json().at("/real/measures/resources.cryptography_omitted").asLong())
                 .isPositive();
@@ -42,8 +43,8 @@ class RealCryptographyTest {
     }
 
     @Test
-    void executedCryptographyIsReportedAndSimulated() throws IOException {
-        assertThat(execute("real", "pbft", "--cryptography")).contains("digests were executed");
+    void byDefaultCryptographyIsExecutedAndSimulatedWithoutANote() throws IOException {
+        assertThat(execute("real", "pbft")).doesNotContain("digests");
         assertThat(json().at("/real/measures/resources.cryptography_executed").asLong())
                 .isPositive();
         assertThat(simulatedLatencyMillis()).isGreaterThan(SIGN_MILLIS);
@@ -54,6 +55,14 @@ class RealCryptographyTest {
     void aProtocolWithoutCryptographyGetsNoNote() throws IOException {
         assertThat(execute("real", "raft")).doesNotContain("digests");
         assertThat(json().toString()).doesNotContain("cryptography");
+    }
+
+    private boolean hasCryptography() {
+        try {
+            return json().toString().contains("resources.cryptography_");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private double simulatedLatencyMillis() throws IOException {
@@ -77,7 +86,7 @@ class RealCryptographyTest {
         arguments.addAll(List.of("--out=" + directory.resolve("out"), "--report=" + directory.resolve("page.md")));
         arguments.addAll(List.of(more));
         return LongerRuns.until(
-                text -> !protocol.equals("pbft") || text.contains("digests"),
+                text -> !protocol.equals("pbft") || hasCryptography(),
                 Duration.ofMillis(600),
                 duration -> execute(arguments, duration));
     }
