@@ -1,12 +1,12 @@
 package dev.lockstep.statemachine;
 
-import java.util.function.IntConsumer;
 import dev.lockstep.node.Payloads;
 import dev.lockstep.protocol.InitialRecords;
 import dev.lockstep.protocol.Value;
 import dev.lockstep.statemachine.PartitionNode.Branch;
 import dev.lockstep.statemachine.PartitionNode.Leaf;
 import java.util.Arrays;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**

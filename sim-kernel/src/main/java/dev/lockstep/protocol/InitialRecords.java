@@ -1,7 +1,7 @@
 package dev.lockstep.protocol;
 
-import java.util.function.IntConsumer;
 import dev.lockstep.node.Internal;
+import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 

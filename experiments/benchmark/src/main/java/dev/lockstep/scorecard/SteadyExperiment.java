@@ -76,8 +76,7 @@ final class SteadyExperiment {
         if (requests < RunNotes.REQUESTS_FOR_P99) {
             trial.caveat(
                     List.of(Criterion.LATENCY_P99),
-                    "p99 is the slowest of about " + NumberFormats.counted(requests, "request")
-                            + " per run; for more, raise workload.openLoop.rate");
+                    "p99 is the slowest of about " + NumberFormats.counted(requests, "request") + " per run");
         }
         if (plan.rate() < plan.fullRate()) {
             trial.caveat(

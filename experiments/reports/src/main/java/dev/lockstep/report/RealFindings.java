@@ -1,11 +1,11 @@
 package dev.lockstep.report;
 
-import dev.lockstep.scenario.CryptographyUse;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.measure.Degradation;
 import dev.lockstep.page.Tone;
 import dev.lockstep.page.Verdict;
 import dev.lockstep.realtime.ResourceUse;
+import dev.lockstep.scenario.CryptographyUse;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.sweep.JitSettling;

@@ -54,31 +54,16 @@ class NoteReportTest {
 
     @Test
     @Tag("ci")
-    void percentilesOfFewRequestsShowTheirNumberAndHowToGetMore() {
+    void percentilesOfFewRequestsShowTheirNumber() {
         String load = "protocol: gossip, duration: 8s, workload: {openLoop: {arrivals: CONSTANT, rate: %d}}";
         NoteCounts few = counts(load.formatted(2));
 
         assertThat(new NoteReport(few).notes())
                 .singleElement()
                 .asString()
-                .matches(
-                        "note: the p99 latency is the slowest of only \\d+ requests .*throughput.*raise duration or workload.openLoop.rate");
+                .matches("note: the p99 latency is the slowest of only \\d+ requests .*throughput.* rest on as few");
         assertThat(few.notes().get(0).values().getMax()).isBetween(6.0, 14.0);
         assertThat(counts(load.formatted(40)).notes()).isEmpty();
-    }
-
-    @Tag("ci")
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {
-                "workload: {openLoop: {rate: 5, stop: 5s}} | end the load and the window later, or raise",
-                "workload: {openLoop: {rate: 5}}, window: {until: 5s} | end the load and the window later, or raise",
-                "workload: {openLoop: {rate: 5, stop: 8s}} | raise duration or"
-            })
-    void aLongerRunIsSuggestedOnlyIfItAddsRequestsToTheWindow(String fields, String advice) {
-        assertThat(new NoteReport(counts("protocol: gossip, duration: 8s, " + fields)).notes())
-                .anyMatch(note -> note.endsWith("; for 100 or more, " + advice + " workload.openLoop.rate"));
     }
 
     @ParameterizedTest

@@ -1,7 +1,7 @@
 package dev.lockstep.memory;
 
-import dev.lockstep.protocol.InitialRecords;
 import dev.lockstep.node.Payloads;
+import dev.lockstep.protocol.InitialRecords;
 import dev.lockstep.protocol.Value;
 import java.io.ByteArrayOutputStream;
 import java.io.StringWriter;

@@ -1,16 +1,13 @@
 package dev.lockstep.memory;
 
-import static org.assertj.core.api.Assertions.withinPercentage;
-import dev.lockstep.statemachine.KeyValueStore;
-import dev.lockstep.protocol.KeyValueOperation;
-import dev.lockstep.protocol.InitialRecords;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dev.lockstep.kernel.Simulation;
 import dev.lockstep.memory.LeakyProtocol.Keeps;
+import dev.lockstep.protocol.InitialRecords;
+import dev.lockstep.protocol.KeyValueOperation;
 import dev.lockstep.realtime.Threads;
 import dev.lockstep.scenario.Machinery;
 import dev.lockstep.scenario.RealRun;
@@ -20,10 +17,13 @@ import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.statemachine.KeyValueStore;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MemoryLimitsTest {
 
@@ -105,9 +105,10 @@ class MemoryLimitsTest {
     @ParameterizedTest
     @ValueSource(strings = {"raft", "pbft"})
     void readsAndWritesOfFewKeysDoNotCountTheirPreloadedNeighboursTwice(String protocol) {
-        Scenario scenario = Scenario.fromYaml("{protocol: " + protocol + ", nodes: 4, duration: 4s, memory: {limit: 1GiB},"
-                + " preload: {records: 4000, valueSize: 10kB}, workload: {openLoop: {rate: 100,"
-                + " operations: {valueSize: 10B, keys: {count: 4000}}}}}");
+        Scenario scenario =
+                Scenario.fromYaml("{protocol: " + protocol + ", nodes: 4, duration: 4s, memory: {limit: 1GiB},"
+                        + " preload: {records: 4000, valueSize: 10kB}, workload: {openLoop: {rate: 100,"
+                        + " operations: {valueSize: 10B, keys: {count: 4000}}}}}");
 
         assertThat(Runner.run(scenario, 1).measures().get(MemoryMetrics.MAX).doubleValue())
                 .isBetween(4000 * 10_000.0, 4000 * 10_500.0);
@@ -117,7 +118,9 @@ class MemoryLimitsTest {
     void aPreloadedRecordIsAsLargeAsAWrittenOne() {
         InitialRecords records = InitialRecords.of(5000, 16);
         KeyValueStore written = new KeyValueStore();
-        records.numbers().forEach(number -> written.apply(new KeyValueOperation.Put(records.key(number), records.value(number))));
+        records.numbers()
+                .forEach(
+                        number -> written.apply(new KeyValueOperation.Put(records.key(number), records.value(number))));
 
         assertThat(bytesOf(new KeyValueStore(records))).isCloseTo(bytesOf(written), withinPercentage(5));
     }

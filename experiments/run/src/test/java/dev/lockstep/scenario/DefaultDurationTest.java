@@ -72,7 +72,8 @@ class DefaultDurationTest {
 
     @Test
     void itOutlastsTheJoinsOfAnOverlay() {
-        assertThat(Scenario.fromYaml("{protocol: broadcast, options: {joinWindow: 2m}}").duration())
+        assertThat(Scenario.fromYaml("{protocol: broadcast, options: {joinWindow: 2m}}")
+                        .duration())
                 .isEqualTo(Duration.ofSeconds(131));
     }
 

@@ -11,9 +11,8 @@ import java.util.function.Function;
 @Internal
 public final class EarlyWarnings {
 
-    private static final List<Function<Scenario, Optional<String>>> KINDS = List.of(
-            scenario -> new ClusterMemory(scenario).warning(),
-            DefaultDuration::simulationWarning);
+    private static final List<Function<Scenario, Optional<String>>> KINDS =
+            List.of(scenario -> new ClusterMemory(scenario).warning(), DefaultDuration::simulationWarning);
 
     private EarlyWarnings() {}
 
