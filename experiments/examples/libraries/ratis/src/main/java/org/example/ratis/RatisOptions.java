@@ -50,7 +50,7 @@ public record RatisOptions(
             65_536,
             0,
             Duration.ofSeconds(1),
-            100,
+            10_000,
             0,
             ReplicationProtocol.KEY_VALUE,
             CaughtFailures.FAIL);

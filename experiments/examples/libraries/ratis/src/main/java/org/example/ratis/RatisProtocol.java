@@ -118,6 +118,11 @@ public final class RatisProtocol extends ReplicationProtocol<RatisOptions> {
     }
 
     @Override
+    protected int initialOutstanding(RatisOptions options) {
+        return 100;
+    }
+
+    @Override
     protected int maxOutstanding(RatisOptions options) {
         return options.maxOutstanding();
     }

@@ -67,7 +67,7 @@ public record SofaJRaftOptions(
             false,
             0,
             Duration.ofSeconds(1),
-            100,
+            10_000,
             ReplicationProtocol.KEY_VALUE,
             0,
             true);

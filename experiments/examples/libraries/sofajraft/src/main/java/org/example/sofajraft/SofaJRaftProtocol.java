@@ -115,6 +115,11 @@ public final class SofaJRaftProtocol extends ReplicationProtocol<SofaJRaftOption
     }
 
     @Override
+    protected int initialOutstanding(SofaJRaftOptions options) {
+        return 100;
+    }
+
+    @Override
     protected int maxOutstanding(SofaJRaftOptions options) {
         return options.maxOutstanding();
     }
