@@ -31,6 +31,15 @@ class ParameterTest {
     }
 
     @Test
+    void anAutomaticTimeoutBeginsWithItsDerivedValue() {
+        Scenario distant = Scenario.fromYaml("{protocol: pbft, network: {roundTrip: 500ms}}");
+
+        assertThat(Parameter.parse("options.clients.retryTimeout=200ms..20s", distant)
+                        .start())
+                .isEqualTo("4s");
+    }
+
+    @Test
     void aParameterNamesAFaultAsItWasWritten() {
         Scenario repeated = Scenario.fromYaml(
                 "{protocol: raft, faults: [{crash: {node: 1, at: 1s, restartAfter: 1s, every: 10s}}]}");

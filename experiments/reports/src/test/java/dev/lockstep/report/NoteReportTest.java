@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class NoteReportTest {
     private static final String CRASH = "duration: 14s, faults: [crash: {node: leader, at: 5s}], ";
@@ -106,14 +107,17 @@ class NoteReportTest {
                 .isEqualTo(isNoted ? "unequal outage thresholds" : "");
     }
 
-    @Test
-    void aStoredNoteOfADeletedKindIsReadAndOmitted() {
-        assertThat(stored(List.of(new RunNote(Kind.RETRY_BEFORE_ELECTION, "retryTimeout=2s", 0)))
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"RETRY_BEFORE_ELECTION", "RETRY_AFTER_ELECTION", "CLIENT_LIMIT", "MILD_CHURN", "SPURIOUS_GRAFTS"
+            })
+    void aStoredNoteOfADeletedKindIsReadAndOmitted(String kind) {
+        assertThat(stored(List.of(Map.of("kind", kind, "subject", "", "value", 1)))
                         .all())
                 .isEmpty();
     }
 
-    private static RunNotes stored(List<RunNote> notes) {
+    private static RunNotes stored(List<?> notes) {
         return LockstepMapper.json()
                 .bind(LockstepMapper.json().toTree(Map.of("stopped", "TIME_LIMIT", "caveats", notes)), RunNotes.class);
     }
