@@ -18,45 +18,42 @@ import java.util.stream.IntStream;
 /** Estimates for how long the slow start of new connections delays a steady load. That belongs to the start-up. */
 final class SlowStartTime {
 
-    /** About what a request has in addition to its value. */
-    private static final int ENVELOPE_BYTES = 100;
+    /** A response may need a redirect and a round of replication. */
+    private static final int RESPONSE_ROUND_TRIPS = 3;
 
     private static final int SAMPLES = 100;
 
     private SlowStartTime() {}
 
-    /**
-     * Returns two round trips for each doubling that a window needs to carry the whole load. The second is for the
-     * connections that get their load only as the earlier ones open, such as those between replicas.
-     */
+    /** Returns a round trip for each doubling that a window needs to carry the whole load, and those of a last response. */
     static long nanos(Scenario scenario, Duration roundTrip) {
         NetworkConfig network = scenario.network();
         if (network.ordering() != LinkOrdering.IN_ORDER || !network.congestion().hasWindow()) {
             return 0;
         }
-        double neededBytes = Math.min(bytesPerRoundTrip(scenario, roundTrip), (double)
-                network.maxWindow().bytes());
-        long nanos = 0;
-        for (long window = INITIAL_PACKETS * PACKET_BYTES; window < neededBytes; window *= 2) {
-            nanos += 2 * roundTrip.toNanos();
+        double neededPackets = Math.min(
+                packetsPerRoundTrip(scenario, roundTrip),
+                (double) network.maxWindow().bytes() / PACKET_BYTES);
+        int doublings = 0;
+        while ((INITIAL_PACKETS << doublings) < neededPackets) {
+            doublings++;
         }
-        return nanos;
+        return doublings == 0 ? 0 : (doublings + RESPONSE_ROUND_TRIPS) * roundTrip.toNanos();
     }
 
-    private static double bytesPerRoundTrip(Scenario scenario, Duration roundTrip) {
+    private static double packetsPerRoundTrip(Scenario scenario, Duration roundTrip) {
         if (scenario.workload() instanceof OpenLoop open && open.rate() instanceof Rate.Steady rate) {
-            return rate.perSecond() * roundTrip.toNanos() / NANOS_PER_SECOND * meanBytes(open.operations());
+            return rate.perSecond() * roundTrip.toNanos() / NANOS_PER_SECOND * meanPackets(open.operations());
         } else if (scenario.workload() instanceof ClosedLoop closed) {
-            return meanBytes(closed.operations()) * closed.outstanding() * scenario.clients();
+            return meanPackets(closed.operations()) * closed.outstanding() * scenario.clients();
         }
         return 0;
     }
 
-    private static double meanBytes(OperationMix mix) {
-        return ENVELOPE_BYTES
-                + IntStream.range(0, SAMPLES)
-                        .map(i -> mix.valueSize().sampleBytes(Mix.mix64(i + 1)))
-                        .average()
-                        .orElseThrow();
+    private static double meanPackets(OperationMix mix) {
+        return IntStream.range(0, SAMPLES)
+                .map(i -> 1 + mix.valueSize().sampleBytes(Mix.mix64(i + 1)) / PACKET_BYTES)
+                .average()
+                .orElseThrow();
     }
 }
