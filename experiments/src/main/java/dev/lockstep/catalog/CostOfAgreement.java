@@ -17,6 +17,7 @@ import dev.lockstep.pbft.BatchingOptions;
 import dev.lockstep.pbft.PbftOptions;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.raft.RaftOptions;
+import dev.lockstep.scenario.Disk;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioBuilder;
 import dev.lockstep.sweep.Estimate;
@@ -75,10 +76,11 @@ public final class CostOfAgreement {
                 "Batching", claim, result, () -> result.cells().stream().allMatch(fits));
     }
 
-    /** How long does a write take if nothing queues? */
+    /** How long does a write take if nothing queues, and the disks are instant? */
     public static Study latency(Study study) {
         List<Integer> delays = List.of(10, 20, 40, 80);
-        ExperimentResult result = Experiment.of(cluster("raft").build())
+        ExperimentResult result = Experiment.of(
+                        cluster("raft").disk(Disk.instant()).build())
                 .vary("protocol", "raft", "pbft", "gossip")
                 .vary("delayMillis", delays, (scenario, delay) -> scenario.network(Networks.mesh(ofMillis(delay))))
                 .measure(Metrics.LATENCY_P50)
@@ -107,12 +109,12 @@ public final class CostOfAgreement {
                 .run();
         String claim = """
                 Timeouts decide how long a leader's crash stops the service. With n nodes, Raft is down for about \
-                1 + 1/n seconds, until the first random election timer expires. PBFT is down for about 4 s, because \
-                it waits twice: until a client turns to the other nodes, and until they give up on the leader.""";
+                1 + 1/n seconds, until the first random election timer expires. PBFT is down for about 1 s, the time \
+                for which the other nodes wait for a request before they give up on the leader.""";
         Predicate<CellSelection> fits = cell -> {
             int n = cell.scenario().nodes();
-            // Raft: the mean of the shortest of n - 1 timeouts between 1 and 2 s. PBFT: two timeouts of 2 s
-            double seconds = cell.scenario().protocol().equals("raft") ? 1 + 1.0 / n : 2 + 2;
+            // Raft: the mean of the shortest of n - 1 timeouts between 1 and 2 s. PBFT: one timeout of 1 s
+            double seconds = cell.scenario().protocol().equals("raft") ? 1 + 1.0 / n : 1;
             return isNear(cell.estimate(Metrics.DOWNTIME), seconds, 0.1);
         };
         return study.claim(

@@ -128,13 +128,13 @@ record LeaderLoad(
         // the messages for a majority are sent and handled in sequence, limited by the NIC or the CPU
         int needed = setup.servers() / 2;
         double wire = setup.onWireNanos(append);
-        double majority =
-                transitNanos + Math.max(needed * wire + receiveAcknowledgement, wire + needed * receiveAcknowledgement);
-        double window = (setup.sendNanos(append) + wire + transitNanos + receiveAcknowledgement) / setup.window();
+        double roundTrip = setup.sendNanos(append) + wire + transitNanos + receiveAcknowledgement;
+        double slowestStage = Math.max(setup.sendNanos(append), Math.max(wire, receiveAcknowledgement));
+        double majority = roundTrip + (needed - 1) * slowestStage;
+        double window = roundTrip / setup.window();
         double unloaded = setup.onWireNanos(request)
                 + setup.delayNanos()
                 + setup.receiveNanos(request)
-                + followers * setup.sendNanos(append)
                 + majority
                 + applyNanos
                 + setup.sendNanos(response)

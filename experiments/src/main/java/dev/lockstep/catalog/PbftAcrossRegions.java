@@ -17,9 +17,8 @@ import java.time.Duration;
  * 2% of its messages.
  *
  * <p>What to expect: latency is the client's delay to the primary, three phases in which each replica waits for its two
- * nearest peers, and the delay of the second reply. Each primary fault causes an outage of about four seconds (the
- * client's retry timeout plus the view change timeout), followed by a view change of two hops. A retry that arrives
- * during the view change waits for the next retry.
+ * nearest peers, and the delay of the second reply. Each primary fault causes an outage of one view change timeout, which
+ * is about two seconds at these distances, followed by a view change.
  */
 public final class PbftAcrossRegions implements CatalogEntry {
 

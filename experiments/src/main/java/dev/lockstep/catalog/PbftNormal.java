@@ -46,7 +46,9 @@ public final class PbftNormal implements CatalogEntry {
                 .nodes(4)
                 .clients(1)
                 .options(PbftOptions.DEFAULTS
-                        .withBatching(BatchingOptions.DEFAULTS.withMaxRequests(1))
+                        // as in the paper, a small request travels in the pre-prepare
+                        .withBatching(
+                                BatchingOptions.DEFAULTS.withMaxRequests(1).withInlineBytes(255))
                         // no message is lost, so no timeout should fire, even with longer delays
                         .withTimeouts(Duration.ofSeconds(30), Duration.ofSeconds(10))
                         .withClients(ClientOptions.DEFAULTS.withRetryTimeout(Duration.ofSeconds(30))))

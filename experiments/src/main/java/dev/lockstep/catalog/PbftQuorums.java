@@ -13,7 +13,7 @@ import java.time.Duration;
  * Both protocols get the same writes over the same network, and replica 0 is the primary from the start.
  *
  * <p>What to expect: a write takes five sequential messages: request, pre-prepare, prepare, commit and reply. That is
- * 1.25 ms at 250 us per hop, a quarter more than Raft. With n replicas, a batch costs (n - 1) + (n - 1)² + n (n - 1)
+ * 1.3 ms at 260 us per hop, a quarter more than Raft. With n replicas, a batch costs (n - 1) + (n - 1)² + n (n - 1)
  * messages. Each takes CPU time, so on a fast network latency grows with n.
  */
 public final class PbftQuorums implements CatalogEntry {

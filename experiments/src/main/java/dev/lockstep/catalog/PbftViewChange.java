@@ -15,7 +15,7 @@ import java.time.Duration;
  * PBFT view changes with seven replicas, which tolerate two failures. At 10 s the primary crashes while its successor
  * is already down. At 25 s, after both have restarted, the new primary crashes.
  *
- * <p>What to expect: after their 500 ms retry timeout, clients broadcast their requests. The replicas wait for the 500
+ * <p>What to expect: clients send their requests to all replicas, which wait for the 500
  * ms view change timeout and then leave the view. The next primary is down and sends no new-view message, which costs
  * one more timeout; a further failed view would cost twice that. The second crash needs only one view change. A
  * restarted replica reloads its messages from disk and fetches what it missed, from a checkpoint if necessary.

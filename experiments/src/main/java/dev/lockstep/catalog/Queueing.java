@@ -6,6 +6,7 @@ import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.host.CostModel;
 import dev.lockstep.network.Networks;
+import dev.lockstep.node.CongestionControl;
 import dev.lockstep.queueing.QueueTheory;
 import dev.lockstep.report.TextTable;
 import dev.lockstep.scenario.CatalogEntry;
@@ -64,7 +65,7 @@ public final class Queueing implements CatalogEntry {
         return CatalogEntries.builder(this, "queue")
                 .nodes(1)
                 .clients(10)
-                .network(Networks.mesh(Duration.ZERO))
+                .network(Networks.mesh(Duration.ZERO).withCongestionControl(CongestionControl.NONE))
                 .costs(CostModel.FREE)
                 .disk(Disk.instant())
                 .checks(Checks.none())

@@ -5,6 +5,7 @@ import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.host.CostModel;
 import dev.lockstep.network.Networks;
+import dev.lockstep.node.CongestionControl;
 import dev.lockstep.raft.ElectionOptions;
 import dev.lockstep.raft.Persistence;
 import dev.lockstep.raft.RaftOptions;
@@ -75,7 +76,8 @@ public final class RaftElection implements CatalogEntry {
                         // the published values are for Raft without extensions
                         .withElections(ElectionOptions.PLAIN)
                         .withPersistence(Persistence.BLOCKING))
-                .network(Networks.mesh(Duration.ofNanos(50_000), Duration.ofNanos(150_000)))
+                .network(Networks.mesh(Duration.ofNanos(50_000), Duration.ofNanos(150_000))
+                        .withCongestionControl(CongestionControl.NONE))
                 .costs(CostModel.FREE)
                 .disk(Disk.instant()
                         .withFsync(

@@ -5,6 +5,7 @@ import dev.lockstep.catalog.ElectionSetup.Start;
 import dev.lockstep.catalog.support.CatalogEntries;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.network.Networks;
+import dev.lockstep.node.CongestionControl;
 import dev.lockstep.raft.RaftOptions;
 import dev.lockstep.report.TextTable;
 import dev.lockstep.scenario.CatalogEntry;
@@ -86,7 +87,7 @@ public final class RaftSplitVotes implements CatalogEntry {
             ExperimentSession session, int servers, int isolated, double delayShare, Duration delay) {
         Scenario scenario = session.scenario().frozen().toBuilder()
                 .nodes(servers)
-                .network(Networks.mesh(delay))
+                .network(Networks.mesh(delay).withCongestionControl(CongestionControl.NONE))
                 .build();
         ElectionSetup setup = ElectionSetup.DEFAULTS
                 .withStart(Start.FRESH_TIMERS)

@@ -5,6 +5,7 @@ import dev.lockstep.catalog.support.RaftSetup;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.network.Bandwidth;
 import dev.lockstep.network.Networks;
+import dev.lockstep.node.CongestionControl;
 import dev.lockstep.raft.RaftOptions;
 import dev.lockstep.raft.SnapshotOptions;
 import dev.lockstep.report.TextTable;
@@ -75,7 +76,13 @@ public final class RaftThroughput implements CatalogEntry {
                                 RaftOptions.DEFAULTS.searchInterval(),
                                 RaftOptions.DEFAULTS.giveUpAfter())
                         .withInitialState(RaftSetup.ledBy(ThroughputRow.LEADER)))
-                .network(Networks.lan().withBandwidth(Bandwidth.ofMegabits(350).withQueueBytes(64 << 20)))
+                .network(Networks.mesh(Duration.ofNanos(250_000))
+                        .withCongestionControl(CongestionControl.NONE)
+                        .withBandwidth(Bandwidth.ofMegabits(350).withQueueBytes(64 << 20)))
+                // an in-memory state machine, so that messages dominate the CPU time
+                .set("costs.apply", "1us")
+                .set("costs.receiveByteNanos", 0.5)
+                .set("costs.sendByteNanos", 0.5)
                 .disk(Disk.instant())
                 .workload(Workloads.closedLoop(1)
                         .withOperations(Workloads.uniformKeys(10).writesOnly()))

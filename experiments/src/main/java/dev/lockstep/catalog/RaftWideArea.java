@@ -6,6 +6,7 @@ import dev.lockstep.catalog.ElectionSetup.Start;
 import dev.lockstep.catalog.support.CatalogEntries;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.network.Networks;
+import dev.lockstep.node.CongestionControl;
 import dev.lockstep.raft.ElectionOptions;
 import dev.lockstep.raft.Persistence;
 import dev.lockstep.raft.RaftOptions;
@@ -64,7 +65,8 @@ public final class RaftWideArea implements CatalogEntry {
                 .withPersistence(Persistence.BLOCKING);
         return RaftElection.published(this).toBuilder()
                 .options(options)
-                .network(Networks.mesh(Duration.ofMillis(30), Duration.ofMillis(40)))
+                .network(Networks.mesh(Duration.ofMillis(30), Duration.ofMillis(40))
+                        .withCongestionControl(CongestionControl.NONE))
                 .disk(Disk.instant())
                 .build();
     }
