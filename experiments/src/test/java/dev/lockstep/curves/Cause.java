@@ -6,7 +6,7 @@ import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import java.util.stream.LongStream;
 
-/** Why a flag is accepted. All but the last four are properties of a protocol, or of the metric that a user chose. */
+/** Why a flag is accepted. All but the last three are properties of a protocol, or of the metric that a user chose. */
 enum Cause {
     /** The latency of some kind of request crosses the deadline, so all such requests are late at once. */
     DEADLINE,

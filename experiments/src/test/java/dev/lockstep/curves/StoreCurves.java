@@ -111,7 +111,8 @@ final class StoreCurves {
                         light().against(ENVIRONMENT),
                         light().against(options),
                         light().against(RATE.with(WAN), integer("clients", 1, 300, NEITHER)),
-                        closed().against(ROUND_TRIP, NODES, FSYNC, VARYING_FSYNC, APPLY, SEND),
+                        closed().against(ROUND_TRIP, MEGABITS, NODES, FSYNC, VARYING_FSYNC, APPLY, SEND),
+                        writes().against(ROUND_TRIP, MEGABITS),
                         saturated().against(ENVIRONMENT),
                         saturated().against(options),
                         saturated().against(VARYING_FSYNC, integer("clients", 1, 30, NEITHER), OUTSTANDING),
@@ -131,7 +132,8 @@ final class StoreCurves {
         return Stream.of(
                         light().against(rtt, LOSS.with("rtt=20ms"), MEGABITS, APPLY, FSYNC, VALUE_SIZE, nodes),
                         light().against(RATE.with("rtt=20ms"), heartbeat.with("rtt=20ms")),
-                        closed().against(rtt, VARYING_FSYNC),
+                        closed().against(rtt, MEGABITS, VARYING_FSYNC),
+                        writes().against(rtt, MEGABITS),
                         saturated().against(rtt, APPLY, VARYING_FSYNC, VALUE_SIZE, nodes, OUTSTANDING),
                         crash().against(rtt, election, LOW_RATE),
                         partition().against(rtt, partitionLength()))
@@ -149,6 +151,13 @@ final class StoreCurves {
     /** Returns the default closed loop, in which each client has one request. */
     private Setup closed() {
         return system.closedLoop("closed", 1, 1_000, 0.2).measuring(THROUGHPUT, MEAN);
+    }
+
+    /** Returns a closed loop of 100 writes on few connections, whose bursts fill a NIC or a congestion window. */
+    private Setup writes() {
+        return system.closedLoop("writes", 20, 4_000, 0.2)
+                .with("clients=5", "LOOP.operations.readShare=0")
+                .measuring(THROUGHPUT, MEAN);
     }
 
     private Setup saturated() {
