@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.memory.MemoryMetrics;
 import dev.lockstep.metric.MetricValues;
+import dev.lockstep.scenario.FastCluster;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.ScenarioTree;
@@ -17,8 +18,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** PBFT repairs the loss of a datagram within a few round trips. */
 class PbftDatagramLossTest {
 
-    private static final String LOSSY =
-            "{protocol: pbft, network: {ordering: DATAGRAM, loss: 0.01}, workload: {openLoop: {rate: 100}}, duration: 6s}";
+    private static final String LOSSY = FastCluster.MACHINES + """
+            protocol: pbft
+            network: {ordering: DATAGRAM, loss: 0.01}
+            workload: {openLoop: {rate: 100}}
+            duration: 6s
+            """;
 
     @ParameterizedTest
     @ValueSource(
@@ -65,7 +70,9 @@ class PbftDatagramLossTest {
 
     @Test
     void requestsBackOffWhileThereIsNoQuorum() {
-        RunResult result = run("network.loss=0", "faults=[crash: {node: [1, 2], at: 3s}]");
+        // a constant delay, because a commit that overtakes its prepare suggests loss, which slows the backoff
+        RunResult result =
+                run("network.loss=0", "network.topology.mesh.delay=250us", "faults=[crash: {node: [1, 2], at: 3s}]");
 
         // 10 doublings from 1 ms to 1 s, 16 batches in flight, and 2 replicas with 3 peers each
         assertThat(result.messages())

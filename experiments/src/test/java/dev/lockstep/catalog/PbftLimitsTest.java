@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.pbft.PbftOptions;
+import dev.lockstep.scenario.FastCluster;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
@@ -13,13 +14,13 @@ import dev.lockstep.store.ScenarioIdentity;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** PBFT's throughput over long distances is that of its replicas. */
+/** Over long links without a congestion window, PBFT's throughput is that of its replicas. */
 class PbftLimitsTest {
 
-    private static final String ONE_CLIENT = """
+    private static final String ONE_CLIENT = FastCluster.MACHINES + """
         protocol: pbft
         nodes: 4
-        network: {topology: {mesh: {delay: 100ms}}}
+        network: {latency: 100ms, congestionControl: NONE}
         clients: 1
         workload: {openLoop: {rate: 3000}}
         duration: 10s
@@ -44,10 +45,14 @@ class PbftLimitsTest {
 
     @Test
     void aUsersOwnLanesDoNotGrow() {
-        RunResult result = run(ONE_CLIENT, "options.clients.lanes=1000");
+        RunResult result = run(
+                ONE_CLIENT,
+                "options.clients.lanes=100",
+                "options.batching.concurrentBatches=128", // so that no request waits for a batch
+                "workload.openLoop.rate=300");
 
-        // at five hops of 100 ms, they allow 2,000 of the 3,000 operations per second
-        assertThat(result.succeededPerSecond().get(8)).isBetween(1_800L, 2_200L);
+        // at five hops of 100 ms, they allow 200 of the 300 operations per second
+        assertThat(result.succeededPerSecond().get(8)).isBetween(180L, 220L);
     }
 
     @Test

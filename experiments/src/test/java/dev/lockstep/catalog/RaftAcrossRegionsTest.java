@@ -9,7 +9,7 @@ class RaftAcrossRegionsTest {
 
     @Test
     void theLinksBetweenRegionsHaveCongestionControl() {
-        assertThat(new RaftAcrossRegions().scenario().network().congestionControl())
+        assertThat(new RaftAcrossRegions().scenario().network().congestion().control())
                 .isEqualTo(CongestionControl.CUBIC);
     }
 }

@@ -59,15 +59,27 @@ class ShortOutagesTest {
 
     /**
      * Until the first timeout has passed, the next message after the outage repairs the stream; from then on nothing leaves before
-     * the first repetition after it, at the first timeout times 2^k - 1.
+     * the first repetition after it, at the first timeout times 2^k - 1. A congestion window is full of lost packets after 10 ms,
+     * so with one, no next message leaves.
      */
     @Tag("ci")
     @ParameterizedTest
-    @CsvSource({"60, 60", "150, 150", "250, 601.5", "600, 601.5", "700, 1403.5", "1400, 1403.5"})
-    void aClusterThatKeepsItsLeaderStandsStillForAsLongAsTheClosedFormSays(int outageMillis, double expectedMillis) {
+    @CsvSource({
+        "NONE, 60, 60",
+        "NONE, 150, 150",
+        "CUBIC, 60, 200.5",
+        "CUBIC, 150, 200.5",
+        "CUBIC, 250, 601.5",
+        "CUBIC, 600, 601.5",
+        "CUBIC, 700, 1403.5",
+        "CUBIC, 1400, 1403.5"
+    })
+    void aClusterThatKeepsItsLeaderStandsStillForAsLongAsTheClosedFormSays(
+            String congestionControl, int outageMillis, double expectedMillis) {
         Scenario patient = ScenarioTree.of(new RaftQuorums().scenario())
                 .with(List.of(
                         "nodes=3",
+                        "network.congestionControl=" + congestionControl,
                         "deadline=2s",
                         "options.electionTimeoutMin=50s",
                         "options.electionTimeoutMax=51s",

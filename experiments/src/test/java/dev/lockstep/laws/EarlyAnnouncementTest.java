@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("ci")
 class EarlyAnnouncementTest {
 
-    private static final String LOAD = "protocol: raft, duration: 4s, workload: {closedLoop: {start: 3s}}";
+    private static final String LOAD = "protocol: raft, duration: 7s, workload: {closedLoop: {start: 3s}}";
 
     /** At a ratio of 1, applying an entry costs as much as announcing it. */
     @ParameterizedTest

@@ -84,7 +84,8 @@ final class LawScenarios {
     /** Returns a run of 25 s with one fault. Odd seeds share machines. */
     static Scenario lightlyLoaded(String fault, long seed) {
         return yaml(
-                "protocol: " + draw(seed).oneOf("protocol", List.of("raft", "pbft")),
+                // a backup that leaves its view alone stops working, so PBFT waits for as long as a slowdown lasts
+                "protocol: " + draw(seed).oneOf("protocol", List.of("raft", "pbft, options: {viewChangeTimeout: 2s}")),
                 seed % 2 == 0 ? "nodes: 4" : "nodes: 8, groups: 2, machines: {count: 4, cores: 1}",
                 "clients: 2, duration: 25s, disk: {fsync: 1ms}, costs: {receiveMessage: 100us}",
                 "workload: {openLoop: {rate: 10, operations: {readShare: 0}}}",

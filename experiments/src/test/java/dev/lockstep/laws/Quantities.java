@@ -107,8 +107,12 @@ final class Quantities implements ToDoubleFunction<String> {
         values.put("$groupSize", ids.one().replicas());
         values.put("$ifOneGroup", onlyIf(scenario.groups() == 1, 1));
         values.put("$machines", run.cluster.machines());
+        // a replica on its own machine has a core for each thread
         values.put(
-                "$cores", scenario.machines() == null ? 1 : scenario.machines().cores());
+                "$cores",
+                scenario.machines() == null
+                        ? run.simulation.hooks().threads(0)
+                        : scenario.machines().cores());
         values.put(
                 "$deadlineSeconds",
                 scenario.deadline() == null ? 1 : scenario.deadline().toNanos() / 1e9);

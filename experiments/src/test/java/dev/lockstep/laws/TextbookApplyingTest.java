@@ -95,8 +95,8 @@ class TextbookApplyingTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "protocol: raft, duration: 2200ms, workload: {closedLoop: {start: 2s, outstanding: 400, " + WRITES
-                        + "}}",
+                "protocol: raft, costs: {apply: 1us}, duration: 2200ms,"
+                        + " workload: {closedLoop: {start: 2s, outstanding: 400, " + WRITES + "}}",
                 "preset: etcd, costs: {apply: 1ms}, duration: 3s, " + SATURATING
             })
     void cheapApplyingAndAnApplyThreadNeedNoEarlyAnnouncement(String fields) {
