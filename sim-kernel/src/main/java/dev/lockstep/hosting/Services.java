@@ -111,7 +111,7 @@ public final class Services {
     }
 
     /**
-     * Sends a message when the current callback ends. A message to this node itself is delivered after the callback.
+     * Sends a message after the current callback has returned. A message to this node itself is delivered after the callback.
      *
      * @throws IllegalArgumentException if there is no such node
      */

@@ -8,7 +8,7 @@ public enum TaskTurns {
      */
     EACH,
     /**
-     * Tasks run at the end of the callback that submitted them. All messages are sent when the callback ends, after any
+     * Tasks run at the end of the callback that submitted them. No message leaves before the callback's last
      * disk wait. This needs fewer events, but a task that keeps resubmitting itself never yields.
      */
     TOGETHER
