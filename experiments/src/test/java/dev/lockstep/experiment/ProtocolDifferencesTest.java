@@ -22,7 +22,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A study names the differences between its protocols that apply to its scenario, and the conditions of its table. */
 class ProtocolDifferencesTest {
-    private static final List<String> KINDS = List.of("timeouts differ", "reads differ", "no wait for a disk");
+    private static final List<String> KINDS =
+            List.of("timeouts differ", "reads differ", "no wait for a disk", "clients send");
     private static final String DEADLINE = "availability counts the requests that succeeded within the deadline of ";
 
     @TempDir
@@ -35,8 +36,11 @@ class ProtocolDifferencesTest {
             raft,pbft   | readShare: 0                  | deadline: 1s                         | none
             raft,pbft   | readShare: 0, valueSize: 4KiB | deadline: 1s                         | none
             raft,pbft   | readShare: 1, valueSize: 4KiB | deadline: 1s                         | reads differ: reads.mode=READ_INDEX (raft), optimizations.readOnly=false (pbft)
-            raft,pbft   | readShare: 0                  | faults: [{crash: {node: 1, at: 3s}}] | timeouts differ: raft 1s to 2s, pbft 1s
-            raft,pbft   | readShare: 0                  | network: {loss: 0.01}                | timeouts differ: raft 1s to 2s, pbft 1s
+            raft,pbft   | readShare: 0                  | faults: [{crash: {node: 1, at: 3s}}] | none
+            raft,pbft   | readShare: 0                  | options: {electionTimeoutMax: 3s}    | none
+            raft,pbft   | readShare: 0                  | options: {electionTimeoutMax: 3s}, faults: [{crash: {node: 1, at: 3s}}] | timeouts differ: raft 1s to 3s, pbft 1s
+            raft,pbft   | readShare: 0                  | options: {electionTimeoutMin: 500ms}, network: {loss: 0.01} | timeouts differ: raft 500ms to 2s, pbft 1s
+            raft,pbft   | readShare: 0, valueSize: 4KiB | network: {bandwidth: 100Mbps}        | clients send their values to every replica in pbft
             raft,gossip | readShare: 0, valueSize: 4KiB | deadline: 1s                         | no wait for a disk in gossip
             pbft        | valueSize: 4KiB               | faults: [{crash: {node: 1, at: 3s}}] | none
             """)
@@ -72,7 +76,7 @@ class ProtocolDifferencesTest {
             assertThat(lockstep("sweep", file, "--set", "protocol=pbft," + copy.name()))
                     .doesNotContain(" differ", "no wait");
             assertThat(lockstep("sweep", file, "--set", "protocol=raft," + copy.name()))
-                    .contains("timeouts differ", "reads differ");
+                    .contains("reads differ");
         });
     }
 

@@ -54,6 +54,13 @@ public record Contender(Scenario scenario) {
         return scenario.checksLinearizability();
     }
 
+    /** Returns whether a replica may answer by itself, and pass a write on later. */
+    boolean replicatesInBackground() {
+        return !isLinearizable()
+                && scenario.deployment().newQuorum().size() <= 1
+                && !capabilities().poolsConnections();
+    }
+
     Contender withoutLinearizability() {
         return new Contender(scenario.toBuilder()
                 .checks(scenario.checks().withoutLinearizability())

@@ -13,7 +13,7 @@ public record Criterion(String name, String label, String unit) {
 
     public static final String PERCENT = "%";
 
-    public static final Criterion THROUGHPUT = new Criterion("peakOperationsPerSecond", "burst throughput", "op/s");
+    public static final Criterion THROUGHPUT = new Criterion("peakOperationsPerSecond", "peak throughput", "op/s");
     public static final Criterion LATENCY_P50 = new Criterion("latencyP50Millis", "p50 latency", "ms");
     public static final Criterion LATENCY_P99 = new Criterion("latencyP99Millis", "p99 latency", "ms");
 
@@ -31,7 +31,7 @@ public record Criterion(String name, String label, String unit) {
     public static final Criterion SERVED = new Criterion("servedShare", "served in time", PERCENT);
     public static final Criterion RECOVERY = new Criterion("recoverySeconds", "recovery", "s");
     public static final Criterion LOADED_RECOVERY = new Criterion(
-            "leaderCrashAtHalfPeak.recoverySeconds", "leader crash at half of the burst throughput: recovery", "s");
+            "leaderCrashAtHalfPeak.recoverySeconds", "leader crash at half of the peak throughput: recovery", "s");
     public static final Criterion FORGED_READS = new Criterion("forgedReadShare", "forged reads", PERCENT);
     public static final Criterion LOST_WRITES = new Criterion("lostWrites", "lost acknowledged writes", "");
     public static final Criterion CONVERGENCE = new Criterion("convergenceSeconds", "time to converge", "s");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import com.google.common.base.Splitter;
+import dev.lockstep.scenario.FastCluster;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.sweep.Seeds;
 import java.util.List;
@@ -27,9 +28,9 @@ class CapacityExperimentTest {
                         protocol: raft
                         nodes: 4
                         clients: 4
-                        network: {topology: {mesh: {delay: %s}}}
+                        network: {topology: {mesh: {delay: %s}}, congestionControl: NONE}
                         workload: {openLoop: {rate: 100}}
-                        """.formatted(delay)))
+                        """.formatted(delay) + FastCluster.MACHINES))
                 .sizes(List.of(4))
                 // the first seed of the plan would also run a costly crash
                 .seeds(Seeds.range(0, 2))
@@ -39,6 +40,33 @@ class CapacityExperimentTest {
         CapacityExperiment.run(plan, trial);
 
         assertThat(trial.values.get(Criterion.THROUGHPUT).value()).isCloseTo(CPU_LIMIT, withinPercentage(3));
+    }
+
+    /**
+     * An operation takes 1 ms of one replica's CPU. Each write has a key of its own, so every replica stores it, and the cluster
+     * serves no more than one replica would.
+     */
+    @Tag("ci")
+    @ParameterizedTest
+    @CsvSource({"gossip, 1s", "gossip, 4s", "anti-entropy, 1s"})
+    void gossipPaysForEachWriteOnEveryReplica(String protocol, String period) {
+        ScorecardPlan plan = new ScorecardBuilder(List.of(protocol, "raft"))
+                .environment(Scenario.fromYaml("""
+                        protocol: %s
+                        options: {period: %s}
+                        nodes: 5
+                        clients: 5
+                        costs: {apply: 1ms}
+                        workload: {openLoop: {rate: 100, operations: {readShare: 0, keys: {count: 1000000}}}}
+                        """.formatted(protocol, period)))
+                .sizes(List.of(5))
+                .seeds(Seeds.range(0, 2))
+                .build();
+        Trial trial = new Trial(plan.contenders().get(0), 1);
+
+        CapacityExperiment.run(plan, trial);
+
+        assertThat(trial.values.get(Criterion.THROUGHPUT).value()).isCloseTo(1000, withinPercentage(20));
     }
 
     @ParameterizedTest

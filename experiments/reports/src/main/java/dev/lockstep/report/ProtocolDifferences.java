@@ -2,21 +2,22 @@ package dev.lockstep.report;
 
 import static dev.lockstep.node.TimeUnits.NANOS_PER_MILLI;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.protocol.OperationKind;
 import dev.lockstep.runlog.RowConditions;
 import dev.lockstep.scenario.Deployment;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.scenario.syntax.LossText;
 import dev.lockstep.scorecard.Criterion;
+import dev.lockstep.scorecard.NamedOptions;
 import dev.lockstep.scorecard.ProtocolScores;
+import dev.lockstep.scorecard.Timeouts;
 import dev.lockstep.sweep.Estimate;
 import dev.lockstep.workload.OperationKinds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -31,36 +32,36 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * States how the protocols of a study differ in timeouts, reads and durability, because that can
+ * States how the protocols of a study differ in timeouts, reads, durability and the sender of values, because that can
  * decide a result more than the protocols do. Only timeouts are declared, so the other options are recognized by name.
  */
 final class ProtocolDifferences {
 
-    private static final Pattern TIMEOUT = Pattern.compile("(?i)timeout\\w*=");
     private static final Pattern READS =
-            Pattern.compile("(?i)\\b(read|query)\\w*\\.?(mode|only|option|policy|consistency)=|(\\br|(?-i:R))eads=");
-    private static final Pattern DURABILITY = Pattern.compile("(?i)(persistence|durable|durability|fsync|forceSync)=");
+            Pattern.compile("(?i)\\b(read|query)\\w*\\.?(mode|only|option|policy|consistency)$|(\\br|(?-i:R))eads$");
+    private static final Pattern DURABILITY = Pattern.compile("(?i)(persistence|durable|durability|fsync|forceSync)$");
+
+    /** The option of PBFT and its copies, above which a client sends its request to every replica. */
+    private static final Pattern INLINE_BYTES = Pattern.compile("^batching\\.inlineBytes$");
 
     /** A column of a scorecard, or a row of another study. Several rows may have the same name. */
     private record Subject(
             String name,
             Scenario scenario,
-            JsonNode options,
+            NamedOptions options,
             boolean isLinearizable,
             @Nullable Double fsyncs,
             double p99Millis) {
 
         Subject(String name, Scenario scenario, boolean isLinearizable, @Nullable Double fsyncs, double p99Millis) {
-            this(name, scenario, ScenarioTree.of(scenario).toJson().path("options"), isLinearizable, fsyncs, p99Millis);
+            this(name, scenario, new NamedOptions(scenario), isLinearizable, fsyncs, p99Millis);
         }
 
         /** Returns the matching options as {@code path=value}. */
         List<String> matching(Pattern wanted) {
-            List<String> found = new ArrayList<>();
-            addOptions("", options, found);
-            found.removeIf(option -> !wanted.matcher(option.substring(0, option.indexOf('=') + 1))
-                    .find());
-            return found;
+            return options.matching(wanted).entrySet().stream()
+                    .map(option -> option.getKey() + "=" + option.getValue())
+                    .collect(Collectors.toCollection(ArrayList::new));
         }
     }
 
@@ -71,15 +72,17 @@ final class ProtocolDifferences {
     }
 
     static ProtocolDifferences ofColumns(List<ProtocolScores> columns) {
-        return new ProtocolDifferences(columns.stream().map(column -> {
-            Estimate fsyncs = column.score(Criterion.FSYNCS).estimate();
-            return new Subject(
-                    column.name(),
-                    column.contender().scenario(),
-                    column.contender().isLinearizable(),
-                    fsyncs == null ? null : fsyncs.mean(),
-                    0);
-        }));
+        return new ProtocolDifferences(columns.stream().map(ProtocolDifferences::subject));
+    }
+
+    private static Subject subject(ProtocolScores column) {
+        Estimate fsyncs = column.score(Criterion.FSYNCS).estimate();
+        return new Subject(
+                column.name(),
+                column.contender().scenario(),
+                column.contender().isLinearizable(),
+                fsyncs == null ? null : fsyncs.mean(),
+                0);
     }
 
     /** Returns one note with the differences that apply to the rows of a study, or none. */
@@ -113,6 +116,7 @@ final class ProtocolDifferences {
         }
         if (uses(kind -> kind != OperationKind.GET)) {
             clauses.addAll(withoutDiskWaits());
+            clauses.addAll(valueSenders());
         }
         return clauses;
     }
@@ -136,9 +140,12 @@ final class ProtocolDifferences {
     /** Returns a sentence for each kind of setting that differs, whether or not it applies to the load; or an empty string. */
     String sentences() {
         return Stream.of(
-                        differing(ProtocolDifferences::timeouts, "; ").map(text -> "Timeouts differ: " + text),
+                        differing(ProtocolDifferences::timeouts, "; ")
+                                .filter(text -> !timeoutRanges().isEmpty())
+                                .map(text -> "Timeouts differ: " + text),
                         differing(ProtocolDifferences::reads, "; ").map(text -> "Reads differ: " + text),
-                        differing(ProtocolDifferences::durability, "; ").map(text -> "Durability differs: " + text))
+                        differing(ProtocolDifferences::durability, "; ").map(text -> "Durability differs: " + text),
+                        valueSenders().stream().findFirst().map(text -> "Replication differs: " + text))
                 .flatMap(Optional::stream)
                 .map(sentence -> sentence + ".")
                 .collect(Collectors.joining(" "));
@@ -158,20 +165,28 @@ final class ProtocolDifferences {
                         .collect(Collectors.joining(separator)));
     }
 
-    /** Gives the shortest and longest timeout of each protocol, if they differ. */
-    List<String> timeoutRanges() {
+    /** Gives the shortest and longest declared time of each protocol, if their timeouts differ. */
+    private List<String> timeoutRanges() {
         Map<String, List<Duration>> declared = new LinkedHashMap<>();
-        subjects.forEach(subject -> declared.computeIfAbsent(subject.name, unseen -> new ArrayList<>())
-                .addAll(subject.scenario.deployment().timeouts()));
-        return declared.values().stream()
-                                .map(ProtocolDifferences::range)
-                                .distinct()
-                                .count()
-                        < 2
+        Map<String, Set<Duration>> timeouts = new LinkedHashMap<>();
+        for (Subject subject : subjects) {
+            declared.computeIfAbsent(subject.name, unseen -> new ArrayList<>())
+                    .addAll(subject.scenario.deployment().timeouts());
+            timeouts.computeIfAbsent(subject.name, unseen -> new HashSet<>())
+                    .addAll(new Timeouts(subject.scenario).values());
+        }
+        return timeouts.values().stream().distinct().count() < 2
                 ? List.of()
                 : List.of(declared.entrySet().stream()
                         .map(one -> one.getKey() + " " + range(one.getValue()))
                         .collect(Collectors.joining(", ", "timeouts differ: ", "")));
+    }
+
+    /** Gives the timeouts of each column, or those that all share. */
+    List<String> timeoutsOfColumns() {
+        List<String> differing = timeoutRanges();
+        List<Duration> first = new Timeouts(subjects.get(0).scenario).values();
+        return differing.isEmpty() && !first.isEmpty() ? List.of("all time out after " + range(first)) : differing;
     }
 
     private static String range(List<Duration> timeouts) {
@@ -184,13 +199,35 @@ final class ProtocolDifferences {
     }
 
     /** Names the protocols that never wait for a disk, if others may. Real threads do not measure fsyncs. */
-    List<String> withoutDiskWaits() {
-        Set<String> with = names(one -> one.fsyncs != null && one.fsyncs > 0 && !syncsPeriodically(one));
-        Set<String> without = names(one -> (one.fsyncs != null && one.fsyncs == 0) || syncsPeriodically(one));
+    private List<String> withoutDiskWaits() {
+        Set<String> with = names(one -> waitsForDisk(one).orElse(false));
+        Set<String> without = names(one -> !waitsForDisk(one).orElse(true));
         without.removeAll(with);
         return without.isEmpty() || without.equals(names(any -> true))
                 ? List.of()
                 : List.of("no wait for a disk in " + String.join(", ", without));
+    }
+
+    /** Returns whether a response of a column waits for an fsync, or empty if that was not measured. */
+    static Optional<Boolean> waitsForDisk(ProtocolScores column) {
+        return waitsForDisk(subject(column));
+    }
+
+    private static Optional<Boolean> waitsForDisk(Subject subject) {
+        return syncsPeriodically(subject)
+                ? Optional.of(false)
+                : Optional.ofNullable(subject.fsyncs).map(fsyncs -> fsyncs > 0);
+    }
+
+    /** Names the protocols whose leader need not send the values, if bandwidth is limited and that of others must. */
+    private List<String> valueSenders() {
+        Set<String> sending = names(one -> one.options.matching(INLINE_BYTES).containsValue("0"));
+        List<Scenario> scenarios = subjects.stream().map(Subject::scenario).toList();
+        return sending.isEmpty()
+                        || sending.equals(names(any -> true))
+                        || SetUpText.bandwidths(scenarios).isEmpty()
+                ? List.of()
+                : List.of("clients send their values to every replica in " + String.join(", ", sending));
     }
 
     private Set<String> names(Predicate<Subject> condition) {
@@ -204,7 +241,7 @@ final class ProtocolDifferences {
         List<String> declared = subject.scenario.deployment().timeouts().stream()
                 .map(DurationText::format)
                 .toList();
-        List<String> named = subject.matching(TIMEOUT);
+        List<String> named = subject.matching(Timeouts.NAME);
         named.removeIf(
                 option -> !declared.isEmpty() && declared.stream().noneMatch(value -> option.endsWith("=" + value)));
         if (!named.isEmpty()) {
@@ -232,16 +269,5 @@ final class ProtocolDifferences {
     /** Returns whether a protocol syncs on a timer, so that no response waits for it. */
     private static boolean syncsPeriodically(Subject subject) {
         return subject.matching(DURABILITY).stream().anyMatch(option -> option.endsWith("=PERIODIC"));
-    }
-
-    private static void addOptions(String prefix, JsonNode object, List<String> options) {
-        for (Map.Entry<String, JsonNode> field : object.properties()) {
-            JsonNode value = field.getValue();
-            if (value.isObject()) {
-                addOptions(prefix + field.getKey() + ".", value, options);
-            } else if (value.isValueNode() && !value.isNull()) {
-                options.add(prefix + field.getKey() + "=" + value.asText());
-            }
-        }
     }
 }

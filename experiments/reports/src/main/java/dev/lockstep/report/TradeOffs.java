@@ -60,7 +60,7 @@ final class TradeOffs {
                 .filter(column -> column.score(peak).isLowerBound())
                 .toList();
         if (unsaturated.isEmpty()) {
-            return ranking(peak, Goal.HIGHEST, "burst throughput");
+            return ranking(peak, Goal.HIGHEST, "peak throughput");
         }
         return "At the highest concurrency tried, " + names(unsaturated) + " did not saturate. Throughput reached "
                 + each(ranked, column -> text(column, peak) + " (" + column.name() + ")") + incomplete(peak) + ".";

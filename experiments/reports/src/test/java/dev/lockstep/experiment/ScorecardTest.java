@@ -57,8 +57,7 @@ class ScorecardTest {
         Metric atSize = Metric.number("nodes4.peakOperationsPerSecond", "");
 
         assertThat(RESULT.table(atSize).means().column(atSize)[0]).isEqualTo(mean("raft", atSize.name()));
-        assertThat(RESULT.table().means().toString())
-                .containsPattern("raft, burst throughput, 4 nodes \\(op/s\\): \\d");
+        assertThat(RESULT.table().means().toString()).containsPattern("raft, peak throughput, 4 nodes \\(op/s\\): \\d");
     }
 
     @Test

@@ -27,13 +27,13 @@ class TradeOffsTest {
     @Test
     void aHundredfoldLeadIsShownByTwoNoisySeeds() {
         assertThat(conclusions(score(THROUGHPUT, 62_000, 74_000), score(THROUGHPUT, 9_060_000, 9_060_000)))
-                .isEqualTo("b has the highest burst throughput, 134 (43.5 to 412) times that of a.");
+                .isEqualTo("b has the highest peak throughput, 134 (43.5 to 412) times that of a.");
     }
 
     @Test
     void disjointIntervalsDecideEvenIfTheRatioIsUncertainOrUndefined() {
         assertThat(conclusions(score(THROUGHPUT, 10, 1_000), score(THROUGHPUT, 9_000_000, 9_000_000)))
-                .isEqualTo("b has the highest burst throughput, above that of a.");
+                .isEqualTo("b has the highest peak throughput, above that of a.");
         assertThat(conclusions(score(LATENCY_P50, 0, 0), score(LATENCY_P50, 2, 2)))
                 .isEqualTo("a has the lowest median latency; b takes longer.");
     }
@@ -47,7 +47,7 @@ class TradeOffsTest {
     @Test
     void equalAndNearlyEqualValuesWithoutVarianceAreNotBlamedOnTheSeeds() {
         assertThat(conclusions(score(THROUGHPUT, 100, 100), score(THROUGHPUT, 101, 101), score(THROUGHPUT, 50, 50)))
-                .isEqualTo("b and a have the highest burst throughput, with means less than 2 % apart, ahead of c.");
+                .isEqualTo("b and a have the highest peak throughput, with means less than 2 % apart, ahead of c.");
         assertThat(conclusions(score(LATENCY_P50, 0, 0), score(LATENCY_P50, 0, 0)))
                 .startsWith("a and b have the lowest");
     }
@@ -55,7 +55,7 @@ class TradeOffsTest {
     @Test
     void aProtocolThatAnyOtherBeatsIsNoCandidate() {
         assertThat(conclusions(score(THROUGHPUT, 50, 250), score(THROUGHPUT, 120, 120), score(THROUGHPUT, 60, 60)))
-                .isEqualTo("These seeds do not show which of a and b has the highest burst throughput. It is not c.");
+                .isEqualTo("These seeds do not show which of a and b has the highest peak throughput. It is not c.");
     }
 
     @Test

@@ -24,7 +24,7 @@ class MetricLabelTest {
         "heapLateMebibytes, heap late (MiB)",
         "lostWALRecords, lost WAL records",
         "nodes4.latencyP50Millis, 'p50 latency, 4 nodes (ms)'",
-        "nodes7.peakOperationsPerSecond, 'burst throughput, 7 nodes (op/s)'",
+        "nodes7.peakOperationsPerSecond, 'peak throughput, 7 nodes (op/s)'",
         "read_repairs, read repairs",
         "größeMax, max größe",
         "_, _"

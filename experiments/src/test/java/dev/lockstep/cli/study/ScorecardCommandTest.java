@@ -42,14 +42,14 @@ class ScorecardCommandTest {
                         "raft | gossip: 3 nodes, 0.5 ms round trip, 3 clients, 20 op/s, 50 % reads, seeds 1..2",
                         "all checks held in all runs", "");
         assertThat(output.out)
-                .doesNotContain("of CPU per message", "±", "has the lowest")
-                .containsOnlyOnce("network.congestionControl=CUBIC")
+                .doesNotContain("of CPU per message", "±", "has the lowest", "note:")
+                .containsPattern("waits for the disk +yes +no")
                 .containsPattern("serves without a majority +no +yes")
                 .containsPattern("rejects forged values +no +no")
-                .containsPattern("loses acknowledged writes \\[3] +no +yes")
-                .containsPattern("recovery from a leader crash \\(s\\) \\[2] +1\\.\\d")
-                .contains("[2] at 20 op/s; timeouts differ: raft 1s to 2s, gossip 1s; no leader in gossip")
-                .contains("burst throughput, 2 nodes (op/s)")
+                .containsPattern("loses acknowledged writes \\[2] +no +yes")
+                .containsPattern("recovery from a leader crash \\(s\\) \\[1] +1\\.\\d")
+                .contains("[1] at 20 op/s; all time out after 1s; no leader in gossip")
+                .contains("peak throughput, 2 nodes (op/s)")
                 .contains("not checked: linearizability of gossip; Byzantine runs of raft, gossip");
         String html = Files.readString(directory.resolve("scorecard.html"));
         assertThat(html.substring(html.indexOf("<main>"), html.indexOf("</main>")))
@@ -62,7 +62,7 @@ class ScorecardCommandTest {
                         "raft had no stale read",
                         "no majority: served in time",
                         "no stale reads")
-                .contains("electionTimeoutMin=", "reads.mode=READ_INDEX", "persistence=");
+                .contains("reads.mode=READ_INDEX", "persistence=");
     }
 
     @Test
@@ -136,7 +136,7 @@ class ScorecardCommandTest {
         assertThat(output.out)
                 .containsPattern("p50 latency \\(ms\\) .* check failed")
                 .contains("violation of progress")
-                .doesNotContain("highest burst throughput", "all checks held");
+                .doesNotContain("highest peak throughput", "all checks held");
     }
 
     @Tag("full")
@@ -153,7 +153,7 @@ class ScorecardCommandTest {
     void aCellThatDoesNotApplySaysSo() {
         String out = compare("pbft rumor" + SMALL.replace("nodes=3", "nodes=4")).out;
         assertThat(out)
-                .containsPattern("burst throughput, 2 nodes \\(op/s\\) +n/a: size rejected")
+                .containsPattern("peak throughput, 2 nodes \\(op/s\\) +n/a: size rejected")
                 .containsPattern("lost acknowledged writes +n/a: needs get and put")
                 .contains("note: pbft does not run on 2 nodes", "note: rumor does not support all operations");
     }

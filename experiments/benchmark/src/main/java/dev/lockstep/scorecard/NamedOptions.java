@@ -1,0 +1,38 @@
+package dev.lockstep.scorecard;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.node.Internal;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.ScenarioTree;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/** The options of any protocol as text. Few of their meanings are declared, so comparisons recognize them by name. */
+@Internal
+public final class NamedOptions {
+
+    private final Map<String, String> byPath = new LinkedHashMap<>();
+
+    public NamedOptions(Scenario scenario) {
+        add("", ScenarioTree.of(scenario).toJson().path("options"));
+    }
+
+    /** Returns the values of the options in whose path the pattern is found, by path. */
+    public Map<String, String> matching(Pattern name) {
+        Map<String, String> found = new LinkedHashMap<>(byPath);
+        found.keySet().removeIf(name.asPredicate().negate());
+        return found;
+    }
+
+    private void add(String prefix, JsonNode object) {
+        for (Map.Entry<String, JsonNode> field : object.properties()) {
+            JsonNode value = field.getValue();
+            if (value.isObject()) {
+                add(prefix + field.getKey() + ".", value);
+            } else if (value.isValueNode() && !value.isNull()) {
+                byPath.put(prefix + field.getKey(), value.asText());
+            }
+        }
+    }
+}
