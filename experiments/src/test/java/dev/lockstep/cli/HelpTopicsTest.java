@@ -115,7 +115,7 @@ class HelpTopicsTest {
     private static boolean needsDescription(ScenarioField field) {
         boolean isInDistribution = field.name()
                 .matches(
-                        ".*\\.(constant|fixed|uniform|exponential|normal|logNormal|pareto|weibull|gamma|empirical|quantiles|mixture)\\b.*");
+                        ".*\\.(constant|fixed|uniform|exponential|normal|logNormal|shiftedLogNormal|pareto|weibull|gamma|empirical|quantiles|mixture)\\b.*");
         boolean isGroup = field.facts().stream().anyMatch(fact -> fact.startsWith("fields: "));
         boolean isOutermost = field.protocol().isEmpty() && field.path().size() == 1;
         return isOutermost || !(isInDistribution || isGroup || field.name().startsWith("controllers.recorded."));

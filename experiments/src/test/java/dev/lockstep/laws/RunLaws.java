@@ -164,6 +164,8 @@ final class RunLaws {
             return constant.value().toNanos();
         } else if (delay instanceof DurationDistribution.Uniform uniform) {
             return uniform.min().toNanos();
+        } else if (delay instanceof DurationDistribution.ShiftedLogNormal shifted) {
+            return shifted.min().toNanos();
         } else if (delay instanceof DurationDistribution.Pareto pareto) {
             return pareto.scale().toNanos();
         } else if (delay instanceof DurationDistribution.Quantiles quantiles) {

@@ -74,6 +74,8 @@ link-faults:
     burstLoss: {}
     model: {type: dev.lockstep.stored.EveryFieldScenarios$IdleLinks, settings: {limit: 3}}
     congestionControl: CUBIC
+    maxWindow: 64KiB
+    slowStartAfterIdle: false
     jitter: {extraDelay: {weibull: {scale: 1ms, shape: 2}}}
     bandwidth: {}
   workload: {openLoop: {rate: {stairs: {from: 10, step: 10, steps: 3, every: 1s}}, gaps: {uniform: {min: 1ms, max: 9ms}}, operations: {valueSize: {exponential: {mean: 50B}}}}}

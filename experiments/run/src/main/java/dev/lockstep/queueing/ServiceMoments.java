@@ -9,6 +9,7 @@ import dev.lockstep.data.DurationDistribution.LogNormal;
 import dev.lockstep.data.DurationDistribution.Mixture;
 import dev.lockstep.data.DurationDistribution.Pareto;
 import dev.lockstep.data.DurationDistribution.Quantiles;
+import dev.lockstep.data.DurationDistribution.ShiftedLogNormal;
 import dev.lockstep.data.DurationDistribution.Uniform;
 import dev.lockstep.data.DurationDistribution.Weibull;
 import java.time.Duration;
@@ -33,9 +34,9 @@ record ServiceMoments(double mean, double square) {
             return between(nanos(uniform.min()), nanos(uniform.max()));
         } else if (service instanceof Exponential exponential) {
             return of(nanos(exponential.mean()), 2);
-        } else if (service instanceof LogNormal logNormal && logNormal.min() != null) {
-            double min = nanos(logNormal.min());
-            ServiceMoments rest = of(logNormal.aboveMin());
+        } else if (service instanceof ShiftedLogNormal shifted) {
+            double min = nanos(shifted.min());
+            ServiceMoments rest = of(shifted.aboveMin());
             return new ServiceMoments(min + rest.mean, min * min + 2 * min * rest.mean + rest.square);
         } else if (service instanceof LogNormal logNormal) {
             double deviation = Math.log(nanos(logNormal.p90()) / nanos(logNormal.median())) / NORMAL_P90;

@@ -89,6 +89,7 @@ class QueueTheoryTest {
                 "uniform: {min: 1ms, max: 4ms}",
                 "exponential: {mean: 2ms}",
                 "logNormal: {median: 800us, p90: 2ms}",
+                "shiftedLogNormal: {min: 500us, median: 800us, p90: 2ms}",
                 "gamma: {scale: 2ms, shape: 0.5}",
                 "weibull: {scale: 2ms, shape: 1.5}",
                 "pareto: {scale: 1ms, shape: 9}",

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.DurationDistribution;
+import dev.lockstep.network.Topology;
 import dev.lockstep.workload.OpenLoop;
 import dev.lockstep.workload.OperationMix;
 import dev.lockstep.workload.Workload;
@@ -45,6 +46,10 @@ class SettingRoutesTest {
             "network.loss=0.01",
             "network.congestionControl=NONE",
             "network.congestionControl=CUBIC",
+            "network.maxWindow=64KiB",
+            "network.slowStartAfterIdle=false",
+            "network.ordering=IN_ORDER",
+            "network.ordering=DATAGRAM",
             "network.topology.mesh.delay=20ms",
             "network.topology.regions.names=[us-east-1, eu-west-1]",
             "workload.openLoop.rate=1000",
@@ -63,6 +68,11 @@ class SettingRoutesTest {
             "disk.fsync.uniform={min: 1ms, max: 2ms}",
             "costs.receiveMessage=50us",
             "options.heartbeatInterval=50ms",
+            "options.electionTimeoutMin=500ms",
+            "options.retryTimeout=1s",
+            "options.viewChangeTimeout=1s",
+            "options.viewChangeTimeout=auto",
+            "options.graftTimeout=500ms",
             "options.elections.preVote=true",
             "checks.linearizability=false",
             "network.latency=10ms",
@@ -82,7 +92,11 @@ class SettingRoutesTest {
     /** Faults on a region need a topology, so they are a third setting. */
     private static final String REGIONS = "network.topology.regions.names=[us-east-1, eu-west-1, ap-northeast-1]";
 
-    private record Pair(List<String> first, String second) {}
+    private record Pair(List<String> first, String second) {
+        boolean matches(String firstPattern, String secondPattern) {
+            return first.get(0).matches(firstPattern) && second.matches(secondPattern);
+        }
+    }
 
     @Test
     void aSampleOfPairsAgreesByEveryRoute() {
@@ -100,6 +114,35 @@ class SettingRoutesTest {
                         .filter(pair -> pair.second.matches("nodes=3|duration=.*|faults\\..*"))
                         .toList(),
                 22);
+    }
+
+    @Test
+    @Tag("ci")
+    void theWindowTheOrderingAndDerivedTimeoutsAgreeByEveryRoute() {
+        String derived = "network.(maxWindow|slowStartAfterIdle|ordering)=.*|options.\\w+Timeout=.*";
+        String source = "protocol=.*|preset=etcd-3.5|network.roundTrip=.*|options.electionTimeoutMin=.*";
+
+        assertAgree(
+                pairs().stream()
+                        .filter(pair -> pair.matches(derived, source) || pair.matches(source, derived))
+                        .toList(),
+                70);
+    }
+
+    @Test
+    void aStatedDelayInheritsNothingFromTheDefaultByAnyRoute() {
+        String path = "network.topology.mesh.delay.logNormal";
+        List<String> settings = List.of(path + ".median=50us", path + ".p90=80us");
+
+        assertThat(List.of(
+                        Scenario.fromYaml("protocol: raft\n" + ScenarioTree.changes(settings)),
+                        set(Scenario.builder("raft"), settings).build(),
+                        ScenarioTree.asWritten(Scenario.builder("raft").build())
+                                .with(settings)
+                                .bind()))
+                .extracting(scenario -> scenario.network().topology())
+                .containsOnly(Topology.mesh(
+                        DurationDistribution.logNormal(Duration.ofNanos(50_000), Duration.ofNanos(80_000))));
     }
 
     @ParameterizedTest
@@ -167,7 +210,7 @@ class SettingRoutesTest {
         Scenario scenario = Scenario.fromYaml("{protocol: raft, disk: {fsync: {logNormal: {p90: 1ms}}}}");
 
         assertThat(scenario.disk().fsync())
-                .isEqualTo(new DurationDistribution.LogNormal(Duration.ofNanos(100_000), Duration.ofMillis(1)));
+                .isEqualTo(new DurationDistribution.LogNormal(Duration.ofNanos(500_000), Duration.ofMillis(1)));
     }
 
     private static List<Pair> pairs() {

@@ -130,8 +130,8 @@ public final class ScenarioText {
         for (Map.Entry<String, JsonNode> field : value.properties()) {
             JsonNode before = base.path(field.getKey());
             if (!field.getValue().equals(before)) {
-                // the parameters of a distribution have no defaults, and this is the only default one with several
-                boolean isIndivisible = field.getKey().equals("logNormal");
+                // the parameters of a distribution have no defaults, and these are the only default ones with several
+                boolean isIndivisible = field.getKey().matches("logNormal|shiftedLogNormal");
                 different.set(field.getKey(), isIndivisible ? field.getValue() : difference(field.getValue(), before));
             }
         }

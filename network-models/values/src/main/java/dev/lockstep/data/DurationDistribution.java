@@ -5,7 +5,6 @@ import dev.lockstep.random.Distribution;
 import dev.lockstep.random.Shifted;
 import java.time.Duration;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A serializable distribution of durations. In YAML and JSON it is an object with a single field, such as {@code
@@ -101,40 +100,40 @@ public sealed interface DurationDistribution {
         }
     }
 
-    /**
-     * A log-normal distribution, specified by its median and 90th percentile.
-     *
-     * @param min the duration above which the rest is log-normal, or null for zero. The percentiles include it
-     */
-    record LogNormal(
-            Duration median, Duration p90, @Nullable Duration min) implements DurationDistribution {
+    /** A log-normal distribution, specified by its median and 90th percentile. */
+    record LogNormal(Duration median, Duration p90) implements DurationDistribution {
 
-        /** Checks that {@code 0 <= min < median < p90}. */
+        /** Checks that {@code 0 < median < p90}. */
         public LogNormal {
             Quantities.requirePositive("median", median);
             Quantities.requireAbove("p90", p90, "median", median);
-            if (min != null) {
-                Quantities.requireNotNegative("min", min);
-                Quantities.requireAbove("median", median, "min", min);
-            }
-        }
-
-        /** Creates a distribution without a minimum. */
-        public LogNormal(Duration median, Duration p90) {
-            this(median, p90, null);
         }
 
         @Override
         public Distribution nanos() {
-            return min == null
-                    ? Distribution.logNormalOfPercentiles(Quantities.nanos(median), Quantities.nanos(p90))
-                    : new Shifted(Quantities.nanos(min), aboveMin().nanos());
+            return Distribution.logNormalOfPercentiles(Quantities.nanos(median), Quantities.nanos(p90));
+        }
+    }
+
+    /** A minimum plus a log-normal duration. The median and the 90th percentile include the minimum. */
+    record ShiftedLogNormal(Duration min, Duration median, Duration p90) implements DurationDistribution {
+
+        /** Checks that {@code 0 <= min < median < p90}. */
+        public ShiftedLogNormal {
+            Quantities.requireNotNegative("min", min);
+            Quantities.requireAbove("median", median, "min", min);
+            Quantities.requireAbove("p90", p90, "median", median);
+        }
+
+        @Override
+        public Distribution nanos() {
+            return new Shifted(Quantities.nanos(min), aboveMin().nanos());
         }
 
         /** Returns the distribution of the time above the minimum. */
         @Internal
         public LogNormal aboveMin() {
-            return min == null ? this : new LogNormal(median.minus(min), p90.minus(min));
+            return new LogNormal(median.minus(min), p90.minus(min));
         }
     }
 

@@ -212,12 +212,8 @@ final class RecordDeserializer extends StdDeserializer<Object> {
                 && value.size() == 1
                 && value.path(OneOfDeserializer.nameOf(kind)).isObject()
                 && RecordType.of(kind).defaults() == null
-                && (before instanceof DurationDistribution || hasOnlyRequiredFields(kind));
-    }
-
-    private static boolean hasOnlyRequiredFields(Class<?> kind) {
-        return RecordType.of(kind).components().stream()
-                .noneMatch(field -> RecordType.isNullable(field) || field.isAnnotationPresent(Default.class));
+                && RecordType.of(kind).components().stream()
+                        .noneMatch(field -> RecordType.isNullable(field) || field.isAnnotationPresent(Default.class));
     }
 
     private static Object readChanges(JsonNode value, DeserializationContext context, Object before)

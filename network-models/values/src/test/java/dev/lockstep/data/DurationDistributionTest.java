@@ -113,6 +113,8 @@ final class DurationDistributionTest {
                 durations.map(DurationDistribution.Constant::new),
                 pairs.map(pair -> new DurationDistribution.Uniform(pair.get(0), pair.get(1))),
                 pairs.map(pair -> new DurationDistribution.LogNormal(pair.get(0), pair.get(1))),
+                pairs.map(pair ->
+                        new DurationDistribution.ShiftedLogNormal(pair.get(0).dividedBy(2), pair.get(0), pair.get(1))),
                 pairs.map(pair -> new DurationDistribution.Normal(pair.get(0), pair.get(1))),
                 pairs.map(DurationDistribution.Empirical::new),
                 pairs.map(pair -> new DurationDistribution.Quantiles(List.of(
