@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class LinkModelTest {
+    private static final String WHOLE_MESSAGES = "; network.congestionControl=NONE";
 
     /** Has a constant delay and loss, and throws if the delay is 13 ns. */
     record Constant(long nanos, Duration maxDelay, double loss, double maxLoss) implements LinkModel {
@@ -105,7 +106,8 @@ class LinkModelTest {
                 "network.loss=0.05; faults=[kill: {node: leader, at: 4s, lasts: 1s}]",
                 "network={loss: 0.02, congestionControl: CUBIC, bandwidth: 10Mbps}; workload.openLoop.operations.valueSize=5kB",
                 "protocol=pbft; network={loss: 0.02, ordering: DATAGRAM}; faults=[degrade: {delay: 10ms, at: 3s, lasts: 1s}]",
-                "groups=2; nodes=6; faults=[isolate: {node: leader, at: 4s, lasts: 1s}]"
+                "groups=2; nodes=6",
+                "groups=2; nodes=6; faults=[isolate: {node: leader, at: 4s, lasts: 1s}]" + WHOLE_MESSAGES
             })
     void aConstantDelayGivesTheRunAndMetricsOfAMesh(String changes) {
         RunResult mesh = Runner.run(scenario(changes + "; network.topology.mesh.delay=31ms"), 1);
@@ -127,7 +129,7 @@ class LinkModelTest {
     @ValueSource(strings = {"IN_ORDER", "DATAGRAM"})
     void aValuePaysForItsSizeOnTheWayToTheLeaderAndToAFollower(String ordering) {
         LinkModel model = new BySize(0, Duration.ofSeconds(1), 0);
-        Scenario scenario = with(model, writesOf("50kB") + "; network.ordering=" + ordering);
+        Scenario scenario = with(model, writesOf("50kB") + WHOLE_MESSAGES + "; network.ordering=" + ordering);
 
         assertThat(value(scenario, 1, "latencyP50Millis")).isBetween(100.0, 104.0);
         Verdicts.assertPassed(Runner.run(scenario, 1));
@@ -137,10 +139,10 @@ class LinkModelTest {
     void aRetransmissionHasTheSizeOfItsMessageOrPacket() {
         LinkModel model = new BySize(1_448, Duration.ofSeconds(1), 1);
 
-        RunResult messages = Runner.run(with(model, writesOf("5kB")), 1);
+        RunResult messages = Runner.run(with(model, writesOf("5kB") + WHOLE_MESSAGES), 1);
         assertThat(messages.operations().succeeded()).isZero();
         assertThat(messages.status()).isNotEqualTo(CheckStatus.PASSED);
-        Verdicts.assertPassed(Runner.run(with(model, writesOf("5kB") + "; network.congestionControl=CUBIC"), 1));
+        Verdicts.assertPassed(Runner.run(with(model, writesOf("5kB")), 1));
     }
 
     @Test
@@ -211,7 +213,7 @@ class LinkModelTest {
 
     @Test
     void keyedRandomnessVariesWithTheSeedAndTheOtherWithEachTransmission() {
-        String echo = "protocol=neglectful; nodes=1; network.ordering=DATAGRAM";
+        String echo = "protocol=neglectful; nodes=1; network={ordering: DATAGRAM, latency: 250us}";
         Scenario fixed = with(new Uniform(Duration.ofMillis(20), true), echo);
         assertThat(value(fixed, 1, "latencyDeviationMillis")).isLessThan(0.1);
         assertThat(value(fixed, 1, "latencyP50Millis")).isNotCloseTo(value(fixed, 2, "latencyP50Millis"), within(0.1));
