@@ -2,6 +2,7 @@ package dev.lockstep.store.migration;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.node.CongestionControl;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.scenario.ScenarioTree;
@@ -16,6 +17,8 @@ import dev.lockstep.workload.Routing;
 @Internal
 public final class OmittedFields {
     private static final String ROUTING = "routing";
+    private static final String CONGESTION_CONTROL = "congestionControl";
+    private static final String MAX_WINDOW = "maxWindow";
 
     private OmittedFields() {}
 
@@ -27,12 +30,25 @@ public final class OmittedFields {
         if (scenario instanceof ObjectNode fields && revision <= StoredRevision.LAST_IMPLIED) {
             routeByClient(fields);
         }
+        if (scenario.path("network") instanceof ObjectNode network && !network.has(MAX_WINDOW)) {
+            stateWindow(network);
+        }
     }
 
     /** Edits the base scenario of a sweep, which may have only the fields that its user wrote, also in their short forms. */
     static void fillInWritten(JsonNode scenario, int revision) {
         if (scenario instanceof ObjectNode fields && revision == RuntimeRevision.FIRST) {
             routeByClient(fields);
+        }
+    }
+
+    /** Releases without {@code maxWindow} had no congestion window by default, and did not limit a stated one. */
+    private static void stateWindow(ObjectNode network) {
+        String none = CongestionControl.NONE.name();
+        if (network.path(CONGESTION_CONTROL).asText(none).equals(none)) {
+            network.put(CONGESTION_CONTROL, none);
+        } else {
+            network.put(MAX_WINDOW, "1GiB");
         }
     }
 

@@ -1,0 +1,53 @@
+package dev.lockstep.store.migration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.network.NetworkConfig;
+import dev.lockstep.node.CongestionControl;
+import dev.lockstep.node.CongestionSettings;
+import dev.lockstep.node.RuntimeRevision;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.ScenarioTree;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class OmittedFieldsTest {
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {}                        | NONE | 4194304
+            {ordering: DATAGRAM}      | NONE | 4194304
+            {congestionControl: NONE} | NONE | 4194304
+            {congestionControl: RENO} | RENO | 1073741824
+            """)
+    void aScenarioFromBeforeTheDefaultWindowKeepsItsLinks(String network, CongestionControl control, long maxBytes) {
+        JsonNode stored = stored(network);
+        ((ObjectNode) stored.path("network")).remove(List.of("maxWindow", "slowStartAfterIdle"));
+
+        assertThat(opened(stored, 10).congestion()).isEqualTo(new CongestionSettings(control, maxBytes, true));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{}", "{congestionControl: RENO, maxWindow: 64KiB, slowStartAfterIdle: false}"})
+    void aScenarioOfThisReleaseIsUnchanged(String network) {
+        assertThat(opened(stored(network), RuntimeRevision.LATEST))
+                .isEqualTo(scenario(network).network());
+    }
+
+    private static Scenario scenario(String network) {
+        return Scenario.fromYaml("{protocol: raft, network: " + network + "}");
+    }
+
+    private static JsonNode stored(String network) {
+        return ScenarioTree.of(scenario(network)).toJson();
+    }
+
+    private static NetworkConfig opened(JsonNode stored, int revision) {
+        OmittedFields.fillInResolved(stored, revision);
+        return ScenarioTree.ofStored(stored).bind().network();
+    }
+}
