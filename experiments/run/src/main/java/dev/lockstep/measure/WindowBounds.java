@@ -67,6 +67,11 @@ public final class WindowBounds {
         this.allowances = allowances;
     }
 
+    /** Returns the longest delay of the opening that one of the {@link Allowances} may cause. */
+    public static long maxAllowanceNanos(LoadPeriods load) {
+        return (load.endNanos() - load.startNanos()) / 3;
+    }
+
     /** Records the start of a fault, an administrative action or a load peak, at the latest when it happens. */
     public void disturbed(long timeNanos) {
         disturbancesNanos.add(timeNanos);
@@ -101,7 +106,9 @@ public final class WindowBounds {
         long fillingNanos = Math.min(readyNanos - startup.firstInvokedNanos(), allowances.maxFillingNanos);
         long servingNanos = Math.max(
                 after(Math.max(readyNanos, allowances.clientsReadyNanos), settlingNanos),
-                after(readyNanos, Math.max(fillingNanos, allowances.slowStartNanos)));
+                after(
+                        readyNanos,
+                        Math.max(fillingNanos, Math.min(allowances.slowStartNanos, maxAllowanceNanos(load)))));
         long undisturbedNanos =
                 Math.max(servingNanos, Math.min(allowances.protocolReadyNanos, firstDisturbanceNanos()));
         return Math.max(load.startNanos(), Math.min(undisturbedNanos, disturbedOpeningNanos()));
@@ -182,7 +189,7 @@ public final class WindowBounds {
 
     /** Returns the time until which a load must last to have a window, or NEVER if the start-up did not end. */
     public long neededNanos() {
-        long settledNanos = after(startup.readyNanos(), SETTLING_NANOS);
+        long settledNanos = after(startup.readyNanos(), Math.max(SETTLING_NANOS, allowances.slowStartNanos));
         return after(
                 Math.max(settledNanos, Math.max(allowances.protocolReadyNanos, load.startNanos())), SETTLING_NANOS);
     }

@@ -17,7 +17,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The expected values follow from a server that needs 5 ms for a request, at a round trip of 0.5 ms. */
 class MeasurementWindowTest {
     private static final String SERVER =
-            "{protocol: queue, nodes: 1, clients: 1, options: {serviceTime: 5ms}, duration: 12s, workload: {openLoop: {rate: 100, arrivals: CONSTANT}}}";
+            "{protocol: queue, nodes: 1, clients: 1, options: {serviceTime: 5ms}, network: {topology: {mesh: {delay: 250us}}},"
+                    + " duration: 12s, workload: {openLoop: {rate: 100, arrivals: CONSTANT}}}";
 
     @Tag("ci")
     @ParameterizedTest
