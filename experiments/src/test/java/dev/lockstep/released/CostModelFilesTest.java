@@ -2,6 +2,7 @@ package dev.lockstep.released;
 
 import static dev.lockstep.released.ReleasedFiles.FORMATS;
 import static dev.lockstep.released.ReleasedFiles.assertWhole;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.LockstepMapper;
@@ -26,6 +27,8 @@ class CostModelFilesTest {
 
         for (String part : List.of("costs", "disk", "process")) {
             assertWhole(model(release, "measured").path(part), scenario.path(part));
+            // no default supplies a further value
+            assertWhole(scenario.path(part), model(release, "measured").path(part));
         }
     }
 
@@ -36,8 +39,10 @@ class CostModelFilesTest {
 
         Scenario scenario = using(release, "costs: fitted");
 
-        assertWhole(stored, FittedCosts.of(scenario).orElseThrow());
-        assertWhole(stored.path("costs"), scenario.costs());
+        FittedCosts fit = FittedCosts.of(scenario).orElseThrow();
+        assertWhole(stored, fit);
+        assertThat(List.of(scenario.costs(), scenario.disk(), scenario.network().topology()))
+                .containsExactly(fit.costs(), fit.disk(), fit.topology());
     }
 
     private static Scenario using(String release, String fields) {

@@ -19,7 +19,7 @@ class StallTest {
                 nodes: 3
                 clients: 1
                 duration: 10s
-                options: {electionTimeoutMin: 20s, electionTimeoutMax: 30s, initialState: {term: 1, leader: 0}}
+                options: {electionTimeoutMin: 20s, electionTimeoutMax: 30s, retryTimeout: 1s, initialState: {term: 1, leader: 0}}
                 workload: {closedLoop: {thinkTime: 100ms}}
                 """ + "faults: [" + fault + "]\nchecks: {" + check + "}");
         return Recording.of(scenario, 1, null, 1_000, ProgressListener.NONE);
@@ -50,6 +50,7 @@ class StallTest {
                 nodes: 3
                 clients: 1
                 duration: 6s
+                options: {retryTimeout: 3s}
                 workload: {closedLoop: {thinkTime: 100ms}}
                 faults: [crash: {node: leader, at: 3s}]
                 checks: {liveness: {from: 3s, within: 300ms}}

@@ -64,7 +64,7 @@ class EtcdThreadsTest {
         RunResult result = run(
                 4,
                 "requests: {members: [" + member + "]}",
-                "costs: {receiveMessage: 200us, sendMessage: 200us}",
+                "costs: {receiveMessage: 200us, sendMessage: 200us, apply: 1us}",
                 "disk: {fsync: 5ms}",
                 writers(600, "256B"));
 
@@ -96,7 +96,7 @@ class EtcdThreadsTest {
     void acknowledgingARequestIsFreeWithoutWorkersToo() {
         int messagesPerWrite = 2;
         RunResult result = run(
-                4,
+                10,
                 AT_LEADER + ", replication: {workerThreads: false}",
                 "costs: {receiveMessage: 200us, sendMessage: 200us}",
                 "disk: {fsync: 5ms}",

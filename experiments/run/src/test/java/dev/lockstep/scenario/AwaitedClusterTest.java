@@ -165,7 +165,7 @@ class AwaitedClusterTest {
         RunResult result = Runner.run(Scenario.fromYaml("""
                 protocol: echo
                 nodes: 1
-                network: {topology: {mesh: {delay: 800ms}}}
+                network: {latency: 800ms, congestionControl: NONE}
                 workload: {openLoop: {rate: 100, arrivals: CONSTANT}}
                 duration: 8s
                 """), 1);

@@ -52,6 +52,8 @@ class ClientStartupTest {
             clients=100;faults=[isolate: {node: 5, at: 0s, lasts: 6s}] | 0.98
             """)
     void aStartUpThatFailsOrHasAFaultIsNotExcused(String changes, double availability) {
-        assertThat(metric(run(changes), "availability")).isCloseTo(availability, within(0.01));
+        RunResult result = run("network.congestionControl=NONE;options.retryTimeout=1s;" + changes);
+
+        assertThat(metric(result, "availability")).isCloseTo(availability, within(0.01));
     }
 }

@@ -2,6 +2,7 @@ package dev.lockstep.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.metric.MetricValues;
 import dev.lockstep.workload.OpenLoop;
 import dev.lockstep.workload.OperationMix;
 import dev.lockstep.workload.Workloads;
@@ -34,6 +35,30 @@ class DefaultWorkloadTest {
         assertThat(result.checks())
                 .extracting(CheckResult::status)
                 .containsOnly(CheckStatus.PASSED, CheckStatus.NOT_RUN);
+    }
+
+    /** A node has the most work at the size above which the rate falls, or falls faster. */
+    @Tag("ci")
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "protocol: raft, nodes: 1",
+                "protocol: raft, nodes: 50",
+                "protocol: raft, nodes: 500",
+                "protocol: pbft, nodes: 7",
+                "protocol: pbft, nodes: 31",
+                "protocol: gossip, nodes: 50",
+                "protocol: rumor, nodes: 50",
+                "protocol: broadcast, nodes: 10",
+                "preset: etcd-3.5, nodes: 50"
+            })
+    void theDefaultLoadIsBelowTheCapacity(String fields) {
+        RunResult result = Runner.run(Scenario.fromYaml("{duration: 6s, " + fields + "}"), 1);
+
+        Verdicts.assertPassed(result);
+        assertThat(result.caveats()).extracting(RunNote::kind).doesNotContain(RunNote.Kind.OVERLOAD);
+        assertThat(MetricValues.of(result).get("cpuMaxShare").doubleValue()).isLessThan(0.8);
+        assertThat(result.operations().pending()).isLessThan(result.operations().invoked() / 100);
     }
 
     @ParameterizedTest

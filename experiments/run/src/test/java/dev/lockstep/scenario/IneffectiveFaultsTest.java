@@ -94,7 +94,7 @@ class IneffectiveFaultsTest {
         assertThat(FaultWindow.effective(with.faults())).isEqualTo(without.faults());
         assertThat(with)
                 .usingRecursiveComparison()
-                .comparingOnlyFields("faultImpacts", "latency", "messages", "slowestOperations")
+                .comparingOnlyFields("faultImpacts", "wholeRunLatency", "messages", "slowestOperations")
                 .isEqualTo(without);
     }
 

@@ -73,7 +73,7 @@ class LinkLimitsTest {
             value = {
                 "protocol: raft | udp | transport=DATAGRAM must not be set with protocol=raft, which uses only streams",
                 "protocol: pbft, network: {ordering: DATAGRAM} | tcp | only datagrams (UDP) with network.ordering=DATAGRAM",
-                "protocol: swim | udp | set network.ordering=DATAGRAM",
+                "protocol: swim, network: {ordering: IN_ORDER} | udp | set network.ordering=DATAGRAM",
                 "protocol: raft | sctp | transport=sctp"
             })
     void anUnusedTransportIsRejected(String fields, String transport, String message) {

@@ -22,7 +22,12 @@ class ReplicaLagTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"protocol: raft, nodes: 3", "protocol: pbft, nodes: 4"})
+    @ValueSource(
+            strings = {
+                "protocol: raft, nodes: 3",
+                // an isolated backup that received the requests would leave the view, and never catch up for good
+                "protocol: pbft, nodes: 4, options: {batching: {inlineBytes: 255}}"
+            })
     void aReplicaLagsByTheWritesThatItMissedAndThenCatchesUp(String cluster) {
         for (String fault : List.of("crash", "isolate")) {
             Map<String, Number> metrics = metrics(cluster, "{" + fault + ": {node: follower, at: 4s, lasts: 2s}}");

@@ -77,7 +77,7 @@ class RunnerTest {
 
     @Test
     void aHealthyRunAnswersWhatIsAskedAndCountsIt() {
-        Scenario echo = Scenario.builder("echo")
+        Scenario echo = FastCluster.of(Scenario.builder("echo"))
                 .nodes(3)
                 .clients(4)
                 .duration(Duration.ofSeconds(11))

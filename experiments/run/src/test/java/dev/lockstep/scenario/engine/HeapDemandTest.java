@@ -41,11 +41,8 @@ class HeapDemandTest {
     }
 
     @Test
-    void congestionWindowsAreNamedWithTheNodes() {
-        assertThat(demandOf("nodes: 2000, network: {congestionControl: CUBIC}").causeInSetUp())
-                .contains("congestionControl");
-        assertThat(demandOf("nodes: 2000, network: {congestionControl: NONE}").causeInSetUp())
-                .endsWith("clients=5");
+    void aLargeClusterIsNamedWithItsSize() {
+        assertThat(demandOf("nodes: 2000").causeInSetUp()).endsWith("nodes=2000 and clients=5");
     }
 
     @Test
