@@ -2,6 +2,7 @@ package dev.lockstep.scorecard;
 
 import com.google.common.collect.Comparators;
 import dev.lockstep.data.DurationText;
+import dev.lockstep.data.UnsetFields;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Scenario;
@@ -23,7 +24,6 @@ public final class Timeouts {
     private static final Pattern UPPER_END = Pattern.compile("(?i)(timeoutMax|max\\w*timeout)$");
     private static final Pattern PERIOD = Pattern.compile("(?i)(period|interval)$");
     private static final Pattern DURATION = Pattern.compile("(\\d[\\d.]*(ns|us|ms|s|m|h|d))+");
-    private static final String AUTOMATIC = "auto";
     private static final Duration USUAL_PERIOD = Duration.ofSeconds(1);
 
     private final Scenario scenario;
@@ -39,7 +39,11 @@ public final class Timeouts {
     /** Returns the distinct timeouts in ascending order. One that is randomized up to its double counts by its lower end. */
     public List<Duration> values() {
         List<Duration> timeouts = new ArrayList<>(declared);
-        durations(options.matching(PERIOD).values()).forEach(timeouts::remove);
+        List<Duration> named = durations(options.matching(NAME).values());
+        durations(options.matching(PERIOD).values()).stream()
+                .distinct()
+                .filter(period -> !named.contains(period))
+                .forEach(timeouts::remove);
         for (Duration upper : durations(options.matching(UPPER_END).values())) {
             if (timeouts.size() > 1 && upper.compareTo(Collections.min(timeouts).multipliedBy(2)) <= 0) {
                 timeouts.remove(upper);
@@ -87,8 +91,9 @@ public final class Timeouts {
         double factor = (double) shortest.toNanos() / own.get(0).toNanos();
         List<String> assignments = new ArrayList<>();
         for (Map.Entry<String, String> option : options.matching(NAME).entrySet()) {
-            List<Duration> values =
-                    option.getValue().equals(AUTOMATIC) ? List.of(own.get(0)) : durations(List.of(option.getValue()));
+            List<Duration> values = option.getValue().equals(UnsetFields.AUTO)
+                    ? List.of(own.get(0))
+                    : durations(List.of(option.getValue()));
             values.stream()
                     .filter(declared::contains)
                     .map(value -> DurationText.formatNanos(Math.round(factor * value.toNanos())))

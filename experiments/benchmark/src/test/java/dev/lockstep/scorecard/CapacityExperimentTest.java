@@ -66,7 +66,7 @@ class CapacityExperimentTest {
 
         CapacityExperiment.run(plan, trial);
 
-        assertThat(trial.values.get(Criterion.THROUGHPUT).value()).isCloseTo(1000, withinPercentage(20));
+        assertThat(trial.values.get(Criterion.THROUGHPUT).value()).isCloseTo(1000, withinPercentage(5));
     }
 
     @ParameterizedTest

@@ -18,7 +18,7 @@ class TimeoutsTest {
             250ms | {}                                                     | [4s] [4s] [4s]
             250ms | {persistence: BLOCKING}                                | [4s] [4s] [4s]
             250ms | {electionTimeoutMin: 2s, electionTimeoutMax: 4s}       | [2s] [4s] [1s]
-            1ms   | {electionTimeoutMin: 150ms, electionTimeoutMax: 900ms} | [150ms, 900ms] [1s] [1s]
+            1ms   | {electionTimeoutMin: 200ms, electionTimeoutMax: 900ms} | [200ms, 900ms] [1s] [1s]
             """)
     void allColumnsHaveTheSameTimeoutUnlessTheUserSetsOne(String delay, String ofRaft, String expected) {
         ScorecardPlan plan = new ScorecardBuilder(List.of("raft", "pbft", "gossip"))
