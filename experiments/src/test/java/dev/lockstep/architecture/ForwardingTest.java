@@ -42,6 +42,7 @@ class ForwardingTest {
             "BaselineSaveOutput.completed",
             "BaselineSaveOutput.outcome",
             "SavedSearch.run",
+            "Shaper.carry",
             "SerialLoop$Output.send",
             "SerialLoop$Output.setTimer",
             "SerialLoop$Output.cancelTimer");
@@ -131,8 +132,9 @@ class ForwardingTest {
                     "(MessageRouter|VirtualTimeSender).HeldMessage\\..*",
                     "is a copy of a transmission, whose sender has gone on to others"),
             new Exemption("VirtualTimeSender\\..*", "remembers an earlier transmission, and does not stand in for it"),
-            new Exemption("ModeledNetwork.(congestionControl|usesDatagrams) .*", "is the same for all lanes"),
+            new Exemption("ModeledNetwork.(congestion|usesDatagrams) .*", "is the same for all lanes"),
             new Exemption("ModelStage.1.(meanNanos|longestMeanNanos) .*", "exists to add the delay of the model"),
+            new Exemption("Shifted.(mean|sample) changes the result", "exists to add its offset"),
             new Exemption("ParallelTransports.onBreak .*", "is itself the listener of its parts"),
             new Exemption("ServerMessage.Heartbeat.kindName .*", "inherits the forwarding method of Envelope"),
             new Exemption(

@@ -7,6 +7,7 @@ import dev.lockstep.gossip.antientropy.AntiEntropyOptions;
 import dev.lockstep.gossip.broadcast.BroadcastOptions;
 import dev.lockstep.gossip.rumor.RumorOptions;
 import dev.lockstep.gossip.swim.SwimOptions;
+import dev.lockstep.node.AutomaticFields;
 import dev.lockstep.pbft.PbftOptions;
 import dev.lockstep.pbft.PbftProtocol;
 import dev.lockstep.protocol.ByzantineBehaviour;
@@ -68,6 +69,7 @@ class ReferencePagesTest {
             return List.of();
         }
         return Stream.of(type.getRecordComponents())
+                .filter(field -> field.getType() != AutomaticFields.class)
                 .flatMap(field -> Stream.concat(Stream.of(field.getName()), fields(field.getType()).stream()))
                 .toList();
     }
