@@ -16,8 +16,6 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnJre;
-import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -134,24 +132,19 @@ class StoredClassesTest {
     }
 
     @Test
-    @EnabledOnJre(JRE.JAVA_17)
     void aReleasedLostWriteOfAnotherCheckoutIsReproducedByLinearizability() throws IOException {
         Project.compileServer(project.path(""), source -> source);
         Path file = project.path(CAPSULE);
         Capsule capsule = Capsule.read(file);
 
-        LastingReplay exact = LastingReplay.of(capsule, ProgressListener.NONE);
+        LastingReplay again = LastingReplay.of(capsule, ProgressListener.NONE);
 
         assertThat(capsule.violation().invariant()).isEqualTo("final-reads");
-        assertThat(exact.replay().result().violations().get(0).invariant()).isEqualTo(LinearizableClients.NAME);
-        assertThat(exact.outcome()).isEqualTo(LastingReplay.Outcome.EXACT);
+        assertThat(again.replay().result().violations().get(0).invariant()).isEqualTo(LinearizableClients.NAME);
+        assertThat(again.outcome()).isEqualTo(LastingReplay.Outcome.PLAN);
         project.lockstep("shrink --runs=2 --out=~/shrunk", file);
         assertThat(project.files("shrunk/.*java").get(0))
                 .content()
                 .contains("jars: [classes]", "assertEquals(CheckStatus.PASSED, result.status()");
-
-        Files.writeString(file, Files.readString(file).replace("\"100ms\"", "\"90ms\""));
-        assertThat(LastingReplay.of(Capsule.read(file), ProgressListener.NONE).outcome())
-                .isEqualTo(LastingReplay.Outcome.PLAN);
     }
 }

@@ -134,7 +134,7 @@ random:
   randomFaults: {from: 1s, healAt: 4s, lasts: 200ms}
   randomAdministration: {until: 4s, actions: 3}
   pauses: {every: 2s, lasts: {quantiles: [{probability: 0, value: 1ms}, {probability: 1, value: 9ms}]}}
-  workload: {renewals: {period: 500ms, timeout: 1s, stop: 5s, load: {openLoop: {stop: 5s, rate: {spike: {base: 5, peak: 30, at: 2s, lasts: 1s}}}}}}
+  workload: {renewals: {period: 500ms, timeout: 1s, start: 1s, stop: 5s, load: {openLoop: {start: 1s, stop: 5s, rate: {spike: {base: 5, peak: 30, at: 2s, lasts: 1s}}}}}}
   deadline: 2s
   window: {from: 2s, until: 4s}
   eventLimit: 10000000
@@ -159,7 +159,7 @@ preset:
   faults: [rollingRestart: {at: 2s, downtime: 100ms, gap: 100ms, healthTimeout: 1s}]
 pbft:
   protocol: pbft
-  options: {clients: {replyQuorum: 2}}
+  options: {viewChangeTimeout: 1s, statusInterval: 500ms, clients: {replyQuorum: 2, retryTimeout: 1s}}
   process: {cores: 2, wakesLate: 10us, replicaWakeUp: 1us, clients: {wakeUp: 1us, callback: 1us}, observers: {wakeUp: 1us, callback: 1us}, collector: {everyCallbacks: 500, lasts: 1ms, clientWeight: 2}}
   workload:
     phases:
@@ -168,7 +168,7 @@ pbft:
   faults: [byzantine: {node: 0, at: 2s, lasts: 1s, behaviour: equivocate, victims: [3]}]
   randomFaults: {from: 4s, healAt: 5s, lasts: 100ms, crashes: 0}
 rumor-graph: {protocol: rumor, options: {peers: {graph: {edgeList: "0 1\n1 2\n", format: EDGES}}}}
-broadcast-graph: {protocol: broadcast, options: {graph: RING}}
+broadcast-graph: {protocol: broadcast, options: {graph: RING, graftTimeout: 200ms}}
 pbft-reads: {protocol: pbft, options: {optimizations: {readOnly: true}}, checks: {watchdog: null}}
 swim:
   protocol: swim
