@@ -74,8 +74,7 @@ import picocli.CommandLine.Model.UsageMessageSpec;
             "",
             "First steps: 'lockstep list', 'lockstep run raft-across-regions', 'lockstep help TOPIC'.",
             "--with PATH loads your own protocol from a jar, class directory or project.",
-            "Exit codes: 0 no check failed, 1 a check failed, 2 bad input, 3 internal error, 4 undecided,"
-                    + " 130 interrupted."
+            "Exit codes: 0 passed, 1 failed, 2 bad input, 3 internal error, 4 undecided, 130 interrupted."
         })
 public final class Lockstep {
 

@@ -24,7 +24,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RunNotesTest {
     private static final String SCENARIO =
             "{protocol: raft, nodes: 3, clients: 1, duration: 5s, presetNotes: [assumed a version], workload: {openLoop: {rate: 50}},"
-                    + " options: {electionTimeoutMin: 150ms, electionTimeoutMax: 300ms, heartbeatInterval: 50ms}, faults: [crash: {node: leader, at: 2s}]}";
+                    + " options: {electionTimeoutMin: 150ms, electionTimeoutMax: 300ms, heartbeatInterval: 50ms}, faults: [crash: {node: leader, at: 2s}],"
+                    + " window: {from: 2500ms}}";
 
     @TempDir
     private Path directory;
@@ -103,7 +104,7 @@ class RunNotesTest {
 
     private static void assertNoted(String output) {
         assertThat(output.replaceAll("\\s+", " "))
-                .containsOnlyOnce("clients with options.retryTimeout=1s waited ")
+                .containsOnlyOnce("began outside the measurement window")
                 .containsOnlyOnce("assumed a version")
                 .containsPattern("assumed a version \\(in \\d+ runs\\)");
     }

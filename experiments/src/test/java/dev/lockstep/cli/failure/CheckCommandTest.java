@@ -32,6 +32,7 @@ class CheckCommandTest {
           openLoop: {rate: 30, operations: {keys: {count: 1}, readShare: 0.3, writes: {append: 1}}}
         faults:
           - oneWay: {at: 1s, lasts: 3s, from: [0], to: [3, 4, 5, 6]}
+          - isolate: {node: 2, at: 6s, lasts: 1s}
         checks: {linearizability: true}
         duration: 10s
         """;
