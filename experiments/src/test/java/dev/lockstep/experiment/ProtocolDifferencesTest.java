@@ -115,8 +115,8 @@ class ProtocolDifferencesTest {
     }
 
     private String file(String mix, String field) throws IOException {
-        String yaml = "{protocol: raft, nodes: 4, duration: 6s, workload: {openLoop: {rate: 20, operations: {" + mix
-                + "}}}, " + field + "}";
+        String yaml = "{name: s, protocol: raft, nodes: 4, duration: 6s, workload: {openLoop: {rate: 20, operations: {"
+                + mix + "}}}, " + field + "}";
         return Files.writeString(directory.resolve("scenario.yaml"), yaml).toString();
     }
 

@@ -39,7 +39,7 @@ class ScorecardCommandTest {
                 .hasSizeLessThanOrEqualTo(28)
                 .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(100))
                 .startsWith(
-                        "raft | gossip: 3 nodes, 0.5 ms round trip, 3 clients, 20 op/s, 50 % reads, seeds 1..2",
+                        "raft | gossip: 3 nodes, 0.52 ms round trip, 3 clients, 20 op/s, 50 % reads, seeds 1..2",
                         "all checks held in all runs", "");
         assertThat(output.out)
                 .doesNotContain("of CPU per message", "±", "has the lowest", "note:")
