@@ -32,11 +32,11 @@ class DebuggerTest {
 
     @Test
     void theStateIsThatOfTheEventWhateverWasSeenBefore() {
-        debugger.toEvent(30);
+        debugger.toEvent(34);
         String before = states(debugger);
         debugger.toEvent(70);
         assertThat(states(debugger)).isNotEqualTo(before);
-        debugger.toEvent(30);
+        debugger.toEvent(34);
         assertThat(states(debugger)).isEqualTo(before);
         assertThat(debugger.state().underWay()).isNotEmpty();
         assertThat(debugger.state().nodes().get(0).roles()).containsExactly("primary");

@@ -2,6 +2,7 @@ package dev.lockstep.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.scenario.FastCluster;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Scenario;
 import java.util.List;
@@ -20,7 +21,7 @@ class VoterChangesTest {
               - isolate: {node: leader, at: 3s, lasts: 3s, every: 5s, times: 3}
               - dropMessages: {type: AppendEntries, to: 2, at: 3s, lasts: 15s}
             duration: 14s
-            """;
+            """ + FastCluster.YAML;
 
     @Test
     void aTraceNamesTheChangeOfEachLeader() {

@@ -37,7 +37,7 @@ class FlowControlTest {
     @ParameterizedTest
     @ValueSource(strings = {"protocol: raft", "protocol: pbft"})
     void withoutFlowControlItCausesAStormAtTheNic(String protocol) {
-        assertThat(run(LARGE_VALUES + protocol, "flowControl=false", "workload.openLoop.rate=30")
+        assertThat(run(LARGE_VALUES + protocol, "flowControl=false", "workload.openLoop.rate=30", "duration=40s")
                         .measures())
                 .containsKey(STORM);
     }

@@ -111,7 +111,7 @@ class CapsuleTest {
         Scenario administered = DOOMED.toBuilder()
                 .randomAdministration(RandomAdministration.defaults())
                 .build();
-        Run run = Runner.prepare(administered, 1);
+        Run run = Runner.prepare(administered, 4);
         Capsule capsule = Capsule.of(run, run.execute(ProgressListener.NONE));
 
         Capsule read = Capsule.read(capsule.write(folder));
@@ -119,7 +119,7 @@ class CapsuleTest {
         assertThat(read.resolvedScenario().randomAdministration()).isNull();
         assertThat(read.resolvedScenario().administration())
                 .hasSize(8)
-                .isEqualTo(administered.withDrawnAdministration(1).administration());
+                .isEqualTo(administered.withDrawnAdministration(4).administration());
         assertThat(read.anchors())
                 .as("of faults, and behind them of actions")
                 .extracting(Anchor::fault)

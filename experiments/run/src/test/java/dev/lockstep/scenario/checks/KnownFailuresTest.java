@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import dev.lockstep.realtime.Threads;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
+import dev.lockstep.scenario.FastCluster;
 import dev.lockstep.scenario.KnownFailure;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.RealRun;
@@ -55,7 +56,7 @@ class KnownFailuresTest {
                   - dropMessages: {type: AppendEntries, to: 2, at: 3s, lasts: 15s}
                 duration: 40s
                 checks: {known: [{name: A, check: leader-completeness, message: lacks entry}]}
-                """);
+                """ + FastCluster.YAML);
 
         assertThat(Runner.run(scenario, 81).checks())
                 .anyMatch(check -> check.name().equals("raft-safety") && check.status() == CheckStatus.UNDECIDED);
