@@ -176,7 +176,7 @@ class RunnerTest {
                 .clients(4)
                 .duration(Duration.ofSeconds(3))
                 .build();
-        assertThat(Runner.run(echo, 42).fingerprint()).isEqualTo("c477d1c3b659fb7e");
+        assertThat(Runner.run(echo, 42).fingerprint()).isEqualTo("bf447b053e856cc6");
     }
 
     private static ObjectNode withoutTimes(RunResult result) {

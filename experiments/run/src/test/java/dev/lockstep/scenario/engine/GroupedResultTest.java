@@ -53,10 +53,10 @@ class GroupedResultTest {
             "/measures/downtimeSeconds",
             "/measures/longestUnservedSeconds");
 
-    /** The hashes were recorded with one table of pending operations for all groups. They change with the fingerprint. */
+    /** The hashes change with the fingerprint. */
     @Tag("ci")
     @ParameterizedTest
-    @CsvSource({"raft, -1882847453", "pbft, -580077354"})
+    @CsvSource({"raft, 1855786255", "pbft, -2046576299"})
     void theMetricsHaveTheirRecordedValues(String protocol, int hash) {
         JsonNode result =
                 sameOnAnyThreads(FAULTY + "duration: 5s\nprotocol: " + protocol, run -> ProgressListener.NONE);

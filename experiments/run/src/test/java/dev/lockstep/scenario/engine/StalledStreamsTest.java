@@ -16,11 +16,12 @@ final class StalledStreamsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "raft | loss: 0.2 | 03c2a639761ce3c3",
-                "pbft | loss: 0.2 | 0686f6c69c01eb45",
-                "raft | bandwidth: 50kbps | 9c81c7b4e7c06b31",
-                "raft | retransmission: {attempts: 3} | 44cc7b3497157aca",
-                "raft | loss: 0.02, congestionControl: CUBIC | eae6fc34ac7185e1"
+                "raft | loss: 0.2, congestionControl: NONE | f3969cfdf1cac1d0",
+                "pbft | loss: 0.2, congestionControl: NONE | 01b7369297230b09",
+                "raft | bandwidth: 50kbps, congestionControl: NONE | 367827520cfe5d38",
+                "raft | retransmission: {attempts: 3}, congestionControl: NONE | 20ce03b7928c22da",
+                "raft | loss: 0.02 | 0d0329ee7444fdf7",
+                "raft | loss: 0 | 437e5bc9445755e7"
             })
     void theCompactFormOfACutStreamDoesNotChangeARun(String protocol, String network, String fingerprint) {
         Scenario scenario = Scenario.fromYaml("""
