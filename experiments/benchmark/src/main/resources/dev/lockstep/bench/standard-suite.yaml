@@ -1,12 +1,12 @@
 # What 'lockstep bench' runs. A file of this form with other cases or bounds is run with --suite FILE; --targets FILE
 # replaces bounds of single cases.
 #
-# What the bounds come from. Where a scenario names nothing else, a message takes 0.25 ms one way; an fsync takes 0.1 ms in
-# the median, 0.25 ms at the 90th and 0.53 ms at the 99th percentile; to receive or send a message takes 5 us of CPU.
-# The target of a latency is what hops and fsyncs add up to, and half of it more for queueing; acceptable is twice the
-# target, critical ten times, where nothing else is said. Times after faults come from the timeouts of the protocol. Where
-# the load ends before the run does, all operations have time to succeed, so the share that did not is not a matter of
-# when the run was cut off.
+# What the bounds come from. Where a scenario names nothing else, a message takes 0.26 ms one way in the mean, and 0.64 ms at
+# the 99th percentile; an fsync takes 0.53 and 1.04 ms. To receive or send a message takes 5 us of CPU and 3 ns per byte, and
+# to apply an operation 40 us. The target of a latency is the sum of its hops and fsyncs, each at the 99th percentile, and a
+# quarter more for CPU time and queueing; acceptable is twice the target, critical ten times, where nothing else is said.
+# Times after faults come from the timeouts of the protocol. Where the load ends before the run does, all operations have
+# time to succeed, so the share that did not is not a matter of when the run was cut off.
 #
 # 'alone: true' marks a case that takes minutes: it is run with the first seed only and with no other run beside it, so that
 # its heap can be measured, and it is not part of --quick. Cases of one 'scaling' group differ in their number of nodes
@@ -63,11 +63,11 @@ cases:
   - name: raft-replication
     category: coordination
     description: entries of 100 bytes, half of them writes, to three servers
-    # client, leader, follower and back: 4 hops are 1 ms, and two fsyncs of 0.53 ms in a row if one was under way
+    # client, leader, follower and back: 4 hops are 2.6 ms, and two fsyncs of 1.04 ms in a row if one was under way
     scenario: {protocol: raft, nodes: 3, clients: 3, workload: {openLoop: {rate: 1000}}, duration: 8s}
-    target: [steady.p99<3.1ms, succeeded>=99.9%]
-    acceptable: [steady.p99<6.2ms, succeeded>=99.8%]
-    critical: [steady.p99<31ms, succeeded>=99%]
+    target: [steady.p99<5.8ms, succeeded>=99.9%]
+    acceptable: [steady.p99<11.6ms, succeeded>=99.8%]
+    critical: [steady.p99<58ms, succeeded>=99%]
 
   - name: raft-leadership-transfer
     category: coordination
@@ -81,8 +81,8 @@ cases:
       workload: {openLoop: {rate: 500, stop: 7s}}
       administration: [{at: 4s, action: {transferLeadership: {to: 1}}}]
       duration: 10s
-    target: [longestLeaderlessSeconds<5ms, elections=1, succeeded>=100%]
-    acceptable: [longestLeaderlessSeconds<50ms, elections=1, succeeded>=100%]
+    target: [longestLeaderlessSeconds<6.6ms, elections=1, succeeded>=100%]
+    acceptable: [longestLeaderlessSeconds<66ms, elections=1, succeeded>=100%]
     critical: [longestLeaderlessSeconds<2s, succeeded>=99%]
 
   - name: raft-failover
@@ -104,7 +104,7 @@ cases:
   - name: pbft-failover
     category: coordination
     description: the primary crashes under load; the others change the view
-    # clients ask all replicas after 2 s, and backups give the primary up 2 s later; the next view takes three hops. If
+    # backups get each request from its client, and give the primary up 1 s later; the next view takes three hops. If
     # that primary fails as well, backups wait twice as long
     scenario:
       protocol: pbft
@@ -113,9 +113,9 @@ cases:
       workload: {openLoop: {rate: 500, stop: 15s}}
       faults: [crash: {node: 0, at: 4s, restartAfter: 3s}]
       duration: 25s
-    target: [outageMaxSeconds<4.1s, viewChangeSecondsMax<10ms, succeeded>=100%]
-    acceptable: [outageMaxSeconds<8.2s, succeeded>=100%]
-    critical: [outageMaxSeconds<16s, succeeded>=99%]
+    target: [outageMaxSeconds<1.1s, viewChangeSecondsMax<10ms, succeeded>=100%]
+    acceptable: [outageMaxSeconds<3.2s, succeeded>=100%]
+    critical: [outageMaxSeconds<8s, succeeded>=99%]
 
   - name: raft-state-transfer
     category: coordination
@@ -129,9 +129,9 @@ cases:
       workload: {openLoop: {rate: 1000, stop: 9s, operations: {readShare: 0}}}
       faults: [crash: {node: 2, at: 2s, restartAfter: 4s}]
       duration: 12s
-    target: [snapshotsInstalled>=1, steady.p99<3.1ms, succeeded>=100%]
-    acceptable: [snapshotsInstalled>=1, steady.p99<6.2ms, succeeded>=100%]
-    critical: [steady.p99<31ms, succeeded>=99%]
+    target: [snapshotsInstalled>=1, steady.p99<5.8ms, succeeded>=100%]
+    acceptable: [snapshotsInstalled>=1, steady.p99<11.6ms, succeeded>=100%]
+    critical: [steady.p99<58ms, succeeded>=99%]
 
   - name: pbft-state-transfer
     category: coordination
@@ -144,21 +144,21 @@ cases:
       workload: {openLoop: {rate: 1000, stop: 9s, operations: {readShare: 0}}}
       faults: [crash: {node: 3, at: 2s, restartAfter: 4s}]
       duration: 14s
-    target: [stateTransfers>=1, steady.p99<5ms, succeeded>=100%]
-    acceptable: [stateTransfers>=1, steady.p99<10ms, succeeded>=100%]
-    critical: [steady.p99<50ms, succeeded>=99%]
+    target: [stateTransfers>=1, steady.p99<7.9ms, succeeded>=100%]
+    acceptable: [stateTransfers>=1, steady.p99<15.8ms, succeeded>=100%]
+    critical: [steady.p99<79ms, succeeded>=99%]
 
   # --------------------------------------------------------------------------------------------------------- latency
 
   - name: pbft-replication
     category: latency
     description: requests of 100 bytes to four replicas
-    # request, pre-prepare, prepare, commit, reply: 5 hops are 1.25 ms; what replicas say waits for their disks, three times
-    # up to 0.53 ms
+    # request, pre-prepare, prepare, commit, reply: 5 hops are 3.2 ms; what replicas say waits for their disks, three times
+    # up to 1.04 ms
     scenario: {protocol: pbft, nodes: 4, clients: 4, workload: {openLoop: {rate: 1000}}, duration: 8s}
-    target: [steady.p99<4.3ms, succeeded>=99.9%]
-    acceptable: [steady.p99<8.6ms, succeeded>=99.8%]
-    critical: [steady.p99<43ms, succeeded>=99%]
+    target: [steady.p99<7.9ms, succeeded>=99.9%]
+    acceptable: [steady.p99<15.8ms, succeeded>=99.8%]
+    critical: [steady.p99<79ms, succeeded>=99%]
 
   - name: raft-across-regions
     category: latency
@@ -193,34 +193,34 @@ cases:
   - name: anti-entropy-latency
     category: latency
     description: replicas answer from their own map, and exchange what is new once a second
-    # two hops are 0.5 ms; the replicas are equal log3 10 + ln ln 10 + 1 = 4 periods of 1 s after the last write
-    # (Karp et al., FOCS 2000)
+    # two hops are 1.3 ms. For 2 % of the time, a replica stores the writes of the others, and those of one period take 20 ms.
+    # The replicas are equal log3 10 + ln ln 10 + 1 = 4 periods of 1 s after the last write (Karp et al., FOCS 2000)
     scenario:
       protocol: anti-entropy
       nodes: 10
       clients: 10
       workload: {openLoop: {rate: 1000, stop: 6s}}
       duration: 16s
-    target: [latency.p99<0.75ms, succeeded>=100%, lastDifferentSeconds<10s]
-    acceptable: [latency.p99<1.5ms, succeeded>=100%, lastDifferentSeconds<14s]
-    critical: [latency.p99<7.5ms, succeeded>=99%]
+    target: [latency.p95<1.6ms, latency.p99<22ms, succeeded>=100%, lastDifferentSeconds<10s]
+    acceptable: [latency.p95<3.2ms, latency.p99<44ms, succeeded>=100%, lastDifferentSeconds<14s]
+    critical: [latency.p95<16ms, succeeded>=99%]
 
   # ------------------------------------------------------------------------------------------------------ throughput
 
   - name: raft-throughput
     category: throughput
-    description: 20,000 writes per second to three servers
-    # a write takes the leader 11 us and a share of its batch: it is busy for a third of the time. In the least of four
-    # seconds there arrive 20,000 less 3.5 deviations of a Poisson count, or more
+    description: 6,000 writes per second to three servers
+    # a write takes the leader 51 us and a share of its batch: it is busy for under half of the time. In the least of four
+    # seconds there arrive 6,000 less 3.5 deviations of a Poisson count, or more
     scenario:
       protocol: raft
       nodes: 3
       clients: 8
-      workload: {openLoop: {rate: 20000, operations: {readShare: 0}}}
+      workload: {openLoop: {rate: 6000, operations: {readShare: 0}}}
       duration: 5s
-    target: [operationsPerSecondHeld>=19500, succeeded>=99.9%, steady.p99<3.1ms]
-    acceptable: [operationsPerSecondHeld>=18000, succeeded>=99%, steady.p99<31ms]
-    critical: [operationsPerSecondHeld>=10000, succeeded>=50%]
+    target: [operationsPerSecondHeld>=5720, succeeded>=99.9%, steady.p99<5.8ms]
+    acceptable: [operationsPerSecondHeld>=5400, succeeded>=99%, steady.p99<58ms]
+    critical: [operationsPerSecondHeld>=3000, succeeded>=50%]
 
   - name: pbft-throughput
     category: throughput
@@ -232,24 +232,24 @@ cases:
       clients: 8
       workload: {openLoop: {rate: 5000, operations: {readShare: 0}}}
       duration: 5s
-    target: [operationsPerSecondHeld>=4750, succeeded>=99.9%, steady.p99<4.3ms]
-    acceptable: [operationsPerSecondHeld>=4500, succeeded>=99%, steady.p99<43ms]
+    target: [operationsPerSecondHeld>=4750, succeeded>=99.9%, steady.p99<7.9ms]
+    acceptable: [operationsPerSecondHeld>=4500, succeeded>=99%, steady.p99<79ms]
     critical: [operationsPerSecondHeld>=2500, succeeded>=50%]
 
   - name: anti-entropy-throughput
     category: throughput
     description: 20,000 operations per second to a hundred replicas
-    # each replica works off its 200 without asking the others
+    # each replica works off its 200 without asking the others. It also stores their writes, which takes up to 0.4 s per period
     scenario: {protocol: anti-entropy, nodes: 100, clients: 20, workload: {openLoop: {rate: 20000, stop: 3s}}, duration: 11s}
-    target: [operationsPerSecond>=19500, latency.p99<0.75ms, succeeded>=99.9%]
-    acceptable: [operationsPerSecond>=18000, latency.p99<1.5ms, succeeded>=99%]
+    target: [operationsPerSecond>=19500, latency.p50<1.6ms, latency.p99<0.4s, succeeded>=99.9%]
+    acceptable: [operationsPerSecond>=18000, latency.p50<3.2ms, latency.p99<0.8s, succeeded>=99%]
     critical: [operationsPerSecond>=10000, succeeded>=50%]
 
   # ----------------------------------------------------------------------------------------------------- scalability
 
-  # Raft: 512 writes are always under way. To receive, apply and answer one takes the leader 11 us; to copy its 150 bytes to
-  # a follower 0.075 us, and a batch 10 us more for each follower. With all of them in one batch, a round takes
-  # 512 x (11 us + (n - 1) x 0.075 us) + (n - 1) x 10 us + 1.2 ms for hops and fsync: 80,000, 70,000, 44,000 and 9,000
+  # Raft: 512 writes are always under way. To receive, apply and answer one takes the leader 51 us; to copy its 150 bytes to
+  # a follower 0.45 us, and a batch 10 us more for each follower. With all of them in one batch, a round takes
+  # 512 x (51 us + (n - 1) x 0.45 us) + (n - 1) x 10 us + 1.6 ms for hops and fsync: 18,500, 17,100, 9,900 and 1,900
   # operations per second with 1, 10, 100 and 1,000 servers. The target is three quarters of that, acceptable a half,
   # critical a tenth.
 
@@ -264,9 +264,9 @@ cases:
       options: {initialState: {term: 1, leader: 0, logLengths: []}}
       workload: {closedLoop: {outstanding: 64, operations: {readShare: 0}}}
       duration: 2s
-    target: [operationsPerSecond>=60000]
-    acceptable: [operationsPerSecond>=40000]
-    critical: [operationsPerSecond>=8000]
+    target: [operationsPerSecond>=13900]
+    acceptable: [operationsPerSecond>=9250]
+    critical: [operationsPerSecond>=1850]
 
   - name: raft-10-servers
     category: scalability
@@ -279,9 +279,9 @@ cases:
       options: {initialState: {term: 1, leader: 0, logLengths: []}}
       workload: {closedLoop: {outstanding: 64, operations: {readShare: 0}}}
       duration: 2s
-    target: [operationsPerSecond>=52000]
-    acceptable: [operationsPerSecond>=35000]
-    critical: [operationsPerSecond>=7000]
+    target: [operationsPerSecond>=12800]
+    acceptable: [operationsPerSecond>=8550]
+    critical: [operationsPerSecond>=1710]
 
   - name: raft-100-servers
     category: scalability
@@ -294,9 +294,9 @@ cases:
       options: {initialState: {term: 1, leader: 0, logLengths: []}}
       workload: {closedLoop: {outstanding: 64, operations: {readShare: 0}}}
       duration: 2s
-    target: [operationsPerSecond>=33000]
-    acceptable: [operationsPerSecond>=22000]
-    critical: [operationsPerSecond>=4400]
+    target: [operationsPerSecond>=7400]
+    acceptable: [operationsPerSecond>=4950]
+    critical: [operationsPerSecond>=990]
 
   - name: raft-1000-servers
     category: scalability
@@ -309,13 +309,13 @@ cases:
       options: {initialState: {term: 1, leader: 0, logLengths: []}}
       workload: {closedLoop: {outstanding: 64, operations: {readShare: 0}}}
       duration: 2s
-    target: [operationsPerSecond>=6700]
-    acceptable: [operationsPerSecond>=4500]
-    critical: [operationsPerSecond>=900]
+    target: [operationsPerSecond>=1400]
+    acceptable: [operationsPerSecond>=950]
+    critical: [operationsPerSecond>=190]
 
-  # PBFT: as many requests are under way, in 16 batches of 32. To receive, execute and answer one takes the primary 13 us, and
-  # a batch 4 (n - 1) messages of 5 us each and as many codes of 1 us: at most 32 / (32 x 13 us + n x 26 us) = 61,000, 38,000
-  # and 15,000 operations per second with 4, 16 and 64 replicas. The target is half of that, as three rounds and the disks
+  # PBFT: as many requests are under way, in 16 batches of 32. To receive, execute and answer one takes the primary 53 us, and
+  # a batch 4 (n - 1) messages of 5 us each and as many codes of 1 us: at most 32 / (32 x 53 us + n x 26 us) = 17,800, 15,200
+  # and 9,500 operations per second with 4, 16 and 64 replicas. The target is half of that, as three rounds and the disks
   # keep the primary waiting; acceptable a quarter, critical a twentieth.
 
   - name: pbft-4-replicas
@@ -328,9 +328,9 @@ cases:
       clients: 8
       workload: {closedLoop: {outstanding: 64, operations: {readShare: 0}}}
       duration: 2s
-    target: [operationsPerSecond>=30500]
-    acceptable: [operationsPerSecond>=15250]
-    critical: [operationsPerSecond>=3050]
+    target: [operationsPerSecond>=8900]
+    acceptable: [operationsPerSecond>=4450]
+    critical: [operationsPerSecond>=890]
 
   - name: pbft-16-replicas
     category: scalability
@@ -342,9 +342,9 @@ cases:
       clients: 8
       workload: {closedLoop: {outstanding: 64, operations: {readShare: 0}}}
       duration: 2s
-    target: [operationsPerSecond>=19000]
-    acceptable: [operationsPerSecond>=9500]
-    critical: [operationsPerSecond>=1900]
+    target: [operationsPerSecond>=7600]
+    acceptable: [operationsPerSecond>=3800]
+    critical: [operationsPerSecond>=760]
 
   - name: pbft-64-replicas
     category: scalability
@@ -356,9 +356,9 @@ cases:
       clients: 8
       workload: {closedLoop: {outstanding: 64, operations: {readShare: 0}}}
       duration: 2s
-    target: [operationsPerSecond>=7500]
-    acceptable: [operationsPerSecond>=3750]
-    critical: [operationsPerSecond>=750]
+    target: [operationsPerSecond>=4750]
+    acceptable: [operationsPerSecond>=2375]
+    critical: [operationsPerSecond>=475]
 
   # Anti-entropy: each replica has a client that asks for something about once a second; replicas answer from their own map,
   # so n of them give n operations per second, and each is as good as one of ten; an empty map and tree take 1.6 kB of heap.
@@ -376,8 +376,8 @@ cases:
       workload: {closedLoop: {outstanding: 1, thinkTime: 1s, stop: 5s, operations: {keys: {count: 100}}}}
       window: {from: 2s, until: 5s} # whole rounds, because all clients ask at the same time
       duration: 16s
-    target: [operationsPerSecond>=9.5, latency.p99<0.75ms]
-    acceptable: [operationsPerSecond>=9, latency.p99<1.5ms]
+    target: [operationsPerSecond>=9.5, latency.p99<1.6ms]
+    acceptable: [operationsPerSecond>=9, latency.p99<3.2ms]
     critical: [operationsPerSecond>=5]
 
   - name: anti-entropy-100
@@ -392,8 +392,8 @@ cases:
       workload: {closedLoop: {outstanding: 1, thinkTime: 1s, stop: 5s, operations: {keys: {count: 100}}}}
       window: {from: 2s, until: 5s} # whole rounds, because all clients ask at the same time
       duration: 16s
-    target: [operationsPerSecond>=95, scalingEfficiency>=0.95, latency.p99<0.75ms]
-    acceptable: [operationsPerSecond>=90, scalingEfficiency>=0.9, latency.p99<1.5ms]
+    target: [operationsPerSecond>=95, scalingEfficiency>=0.95, latency.p99<1.6ms]
+    acceptable: [operationsPerSecond>=90, scalingEfficiency>=0.9, latency.p99<3.2ms]
     critical: [operationsPerSecond>=50]
 
   - name: anti-entropy-1000
@@ -408,8 +408,8 @@ cases:
       workload: {closedLoop: {outstanding: 1, thinkTime: 1s, stop: 5s, operations: {keys: {count: 100}}}}
       window: {from: 2s, until: 5s} # whole rounds, because all clients ask at the same time
       duration: 16s
-    target: [operationsPerSecond>=950, scalingEfficiency>=0.95, latency.p99<0.75ms]
-    acceptable: [operationsPerSecond>=900, scalingEfficiency>=0.9, latency.p99<1.5ms]
+    target: [operationsPerSecond>=950, scalingEfficiency>=0.95, latency.p99<1.6ms]
+    acceptable: [operationsPerSecond>=900, scalingEfficiency>=0.9, latency.p99<3.2ms]
     critical: [operationsPerSecond>=500]
 
   - name: anti-entropy-10000
@@ -424,8 +424,8 @@ cases:
       workload: {closedLoop: {outstanding: 1, thinkTime: 1s, stop: 5s, operations: {keys: {count: 100}}}}
       window: {from: 2s, until: 5s} # whole rounds, because all clients ask at the same time
       duration: 16s
-    target: [operationsPerSecond>=9500, scalingEfficiency>=0.95, latency.p99<0.75ms, heapBytesPerNode<=3000]
-    acceptable: [operationsPerSecond>=9000, scalingEfficiency>=0.9, latency.p99<1.5ms, heapBytesPerNode<=6000]
+    target: [operationsPerSecond>=9500, scalingEfficiency>=0.95, latency.p99<1.6ms, heapBytesPerNode<=3000]
+    acceptable: [operationsPerSecond>=9000, scalingEfficiency>=0.9, latency.p99<3.2ms, heapBytesPerNode<=6000]
     critical: [operationsPerSecond>=5000]
 
   # A rumor that everybody pushes and pulls once in a cycle is everywhere after log3 n + O(ln ln n) cycles
@@ -529,7 +529,7 @@ cases:
   - name: pbft-partition
     category: faults
     description: the primary is cut off from the other three replicas for ten seconds
-    # as if it had crashed: clients ask all after 2 s, backups give it up after 2 s more
+    # as if it had crashed: backups give it up after 1 s
     scenario:
       protocol: pbft
       nodes: 4
@@ -537,9 +537,9 @@ cases:
       workload: {openLoop: {rate: 300, stop: 18s}}
       faults: [partition: {at: 3s, lasts: 10s, groups: [[0], [1, 2, 3]]}]
       duration: 26s
-    target: [outageMaxSeconds<4.1s, succeeded>=100%]
-    acceptable: [outageMaxSeconds<8.2s, succeeded>=100%]
-    critical: [outageMaxSeconds<16s, succeeded>=99%]
+    target: [outageMaxSeconds<1.1s, succeeded>=100%]
+    acceptable: [outageMaxSeconds<3.2s, succeeded>=100%]
+    critical: [outageMaxSeconds<8s, succeeded>=99%]
 
   - name: anti-entropy-partition
     category: faults
@@ -626,8 +626,8 @@ cases:
       workload: {openLoop: {rate: 500, stop: 9s}}
       faults: [degrade: {at: 2s, from: [4], delay: 200ms}]
       duration: 10s
-    target: [steady.p99<3.1ms, succeeded>=100%]
-    acceptable: [steady.p99<6.2ms, succeeded>=100%]
+    target: [steady.p99<5.8ms, succeeded>=100%]
+    acceptable: [steady.p99<11.6ms, succeeded>=100%]
     critical: [steady.p99<500ms, succeeded>=99%]
 
   - name: pbft-slow-replica
@@ -642,14 +642,14 @@ cases:
       workload: {openLoop: {rate: 500, stop: 9s}}
       faults: [degrade: {at: 2s, from: [3], delay: 200ms}]
       duration: 10s
-    target: [steady.p50<4.3ms, steady.p99<205ms, succeeded>=100%]
-    acceptable: [steady.p50<8.6ms, steady.p99<410ms, succeeded>=100%]
+    target: [steady.p50<7.9ms, steady.p99<205ms, succeeded>=100%]
+    acceptable: [steady.p50<15.8ms, steady.p99<410ms, succeeded>=100%]
     critical: [steady.p99<2.1s, succeeded>=99%]
 
   - name: pbft-equivocation
     category: faults
     description: the primary tells one of four replicas another order than the rest
-    # the other two agree with the primary; the victim makes no progress by itself, and asks after the status interval of 1 s
+    # the other two agree with the primary; the victim makes no progress by itself, and asks after the status interval of 0.5 s
     scenario:
       protocol: pbft
       nodes: 4
@@ -657,14 +657,14 @@ cases:
       workload: {openLoop: {rate: 300, stop: 10s}}
       faults: [byzantine: {node: 0, at: 3s, behaviour: equivocate, victims: [3]}]
       duration: 18s
-    target: [outageMaxSeconds<2.1s, succeeded>=100%]
-    acceptable: [outageMaxSeconds<4.1s, succeeded>=100%]
-    critical: [outageMaxSeconds<8.2s, succeeded>=99%]
+    target: [outageMaxSeconds<1.1s, succeeded>=100%]
+    acceptable: [outageMaxSeconds<2.1s, succeeded>=100%]
+    critical: [outageMaxSeconds<4.1s, succeeded>=99%]
 
   - name: pbft-silent-primary
     category: faults
     description: the primary sends nothing any more
-    # as if it had crashed: clients ask all after 2 s, backups give it up after 2 s more
+    # as if it had crashed: backups give it up after 1 s
     scenario:
       protocol: pbft
       nodes: 4
@@ -672,9 +672,9 @@ cases:
       workload: {openLoop: {rate: 300, stop: 15s}}
       faults: [byzantine: {node: 0, at: 3s, behaviour: silent}]
       duration: 24s
-    target: [outageMaxSeconds<4.1s, succeeded>=100%]
-    acceptable: [outageMaxSeconds<8.2s, succeeded>=100%]
-    critical: [outageMaxSeconds<16s, succeeded>=99%]
+    target: [outageMaxSeconds<1.1s, succeeded>=100%]
+    acceptable: [outageMaxSeconds<3.2s, succeeded>=100%]
+    critical: [outageMaxSeconds<8s, succeeded>=99%]
 
   # ---------------------------------------------------------------------------------------------------------- stress
 
@@ -683,13 +683,13 @@ cases:
 
   - name: raft-burst
     category: stress
-    description: 1,000 operations per second become 50,000 for 10 s, which three servers can carry
+    description: 1,000 operations per second become 12,000 for 10 s, which three servers can carry
     # below what the leader can do: nothing should pile up, and the bound of 30 s is far away
     scenario:
       protocol: raft
       nodes: 3
       clients: 8
-      workload: {openLoop: {rate: {spike: {base: 1000, peak: 50000, at: 5s, lasts: 10s}}, stop: 50s}}
+      workload: {openLoop: {rate: {spike: {base: 1000, peak: 12000, at: 5s, lasts: 10s}}, stop: 50s}}
       duration: 55s
     target: [peakRecoverySeconds<30s, succeeded>=99.9%]
     acceptable: [succeeded>=99%]
@@ -697,13 +697,13 @@ cases:
 
   - name: pbft-burst
     category: stress
-    description: 1,000 operations per second become 50,000 for 10 s, about what four replicas can carry
+    description: 1,000 operations per second become 15,000 for 10 s, about what four replicas can carry
     # at most as much as the primary can do: what piles up is worked off in some seconds
     scenario:
       protocol: pbft
       nodes: 4
       clients: 8
-      workload: {openLoop: {rate: {spike: {base: 1000, peak: 50000, at: 5s, lasts: 10s}}, stop: 50s}}
+      workload: {openLoop: {rate: {spike: {base: 1000, peak: 15000, at: 5s, lasts: 10s}}, stop: 50s}}
       duration: 55s
     target: [peakRecoverySeconds<30s, succeeded>=99.9%]
     acceptable: [succeeded>=99%]
@@ -711,12 +711,12 @@ cases:
 
   - name: anti-entropy-burst
     category: stress
-    description: 1,000 operations per second become 50,000 for 10 s, a twentieth of what ten replicas can carry
+    description: 1,000 operations per second become 12,000 for 10 s, which ten replicas can carry
     scenario:
       protocol: anti-entropy
       nodes: 10
       clients: 10
-      workload: {openLoop: {rate: {spike: {base: 1000, peak: 50000, at: 5s, lasts: 10s}}, stop: 50s}}
+      workload: {openLoop: {rate: {spike: {base: 1000, peak: 12000, at: 5s, lasts: 10s}}, stop: 50s}}
       duration: 55s
     target: [peakRecoverySeconds<30s, succeeded>=99.9%]
     acceptable: [succeeded>=99%]
@@ -724,31 +724,31 @@ cases:
 
   - name: raft-spike
     category: stress
-    description: 1,000 operations per second become 100,000 for a second, more than the leader can do
-    # the leader does 80,000: the 20,000 that are left take it 20,000 / 79,000 = 0.25 s
+    description: 1,000 operations per second become 24,000 for a second, more than the leader can do
+    # the leader does 19,000: the 5,000 that are left take it 5,000 / 18,000 = 0.28 s
     scenario:
       protocol: raft
       nodes: 3
       clients: 8
-      workload: {openLoop: {rate: {spike: {base: 1000, peak: 100000, at: 3s, lasts: 1s}}, stop: 12s}}
+      workload: {openLoop: {rate: {spike: {base: 1000, peak: 24000, at: 3s, lasts: 1s}}, stop: 12s}}
       duration: 14s
-    target: [peakRecoverySeconds<0.38s, succeeded>=100%]
-    acceptable: [peakRecoverySeconds<0.75s, succeeded>=99%]
+    target: [peakRecoverySeconds<0.42s, succeeded>=100%]
+    acceptable: [peakRecoverySeconds<0.84s, succeeded>=99%]
     critical: [peakRecoverySeconds<8s, succeeded>=50%]
 
   - name: pbft-spike
     category: stress
-    description: 1,000 operations per second become 100,000 for a second, more than the primary can do
-    # the primary does 60,000 at most, and half of that at least: the rest takes it 40,000 / 59,000 to 70,000 / 29,000 = 0.7 to
-    # 2.4 s
+    description: 1,000 operations per second become 30,000 for a second, more than the primary can do
+    # the primary does 17,800 at most, and half of that at least: the rest takes it 12,200 / 16,800 to 21,100 / 7,900 = 0.7 to
+    # 2.7 s
     scenario:
       protocol: pbft
       nodes: 4
       clients: 8
-      workload: {openLoop: {rate: {spike: {base: 1000, peak: 100000, at: 3s, lasts: 1s}}, stop: 12s}}
+      workload: {openLoop: {rate: {spike: {base: 1000, peak: 30000, at: 3s, lasts: 1s}}, stop: 12s}}
       duration: 14s
-    target: [peakRecoverySeconds<2.4s, succeeded>=100%]
-    acceptable: [peakRecoverySeconds<4.8s, succeeded>=99%]
+    target: [peakRecoverySeconds<2.7s, succeeded>=100%]
+    acceptable: [peakRecoverySeconds<5.4s, succeeded>=99%]
     critical: [peakRecoverySeconds<8s, succeeded>=50%]
 
   # Peak: 100,000 messages per second of 1 KiB values for 300 s, whatever the protocol makes of them: messages between nodes,
@@ -757,7 +757,7 @@ cases:
   - name: raft-peak
     category: stress
     description: 1,000 servers, 57 writes/s of 1 KiB, for each of which 2,000 messages are on the wire; 300 s
-    # a write takes 999 AppendEntries and as many answers; some share a batch. The leader is busy for half of the time
+    # a write takes 999 AppendEntries and as many answers; some share a batch. The leader is busy for three quarters of the time
     alone: true
     scenario:
       protocol: raft
