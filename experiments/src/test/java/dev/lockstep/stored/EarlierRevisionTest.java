@@ -160,7 +160,9 @@ class EarlierRevisionTest {
             sweep(0, shard(shard), "--shard=" + shard + "/2", "--set=eventLimit=80000000,90000000");
             edit(
                     shard(shard),
-                    text -> text.replace("eventLimit", "runtimeRevision").replaceAll("\\b([89])0000000\\b", "$1"));
+                    text -> text.replace("eventLimit", "runtimeRevision")
+                            .replace("\"formatVersion\":3", "\"formatVersion\":2")
+                            .replaceAll("\\b([89])0000000\\b", "$1"));
         }
 
         assertThat(json(0, "merge", shard(1), shard(2), "--out", out).get("runtimeRevisions"))

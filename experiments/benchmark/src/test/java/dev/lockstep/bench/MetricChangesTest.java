@@ -138,7 +138,7 @@ class MetricChangesTest {
         MetricChanges.Pair pair =
                 new MetricChanges.Pair(withLimit(formerSeconds, metric, 1), withLimit(0.05, metric, 9));
 
-        MetricChanges compared = new MetricChanges(baseline, List.of(pair), METRICS, 0.05, true);
+        MetricChanges compared = new MetricChanges(baseline, List.of(pair), METRICS, 0.05);
 
         assertThat(compared.changes().stream().anyMatch(Change::isWorse)).isEqualTo(isCompared);
         assertThat(compared.notes().contains(new MetricNote(metric, Kind.REDEFINED, 1, 1)))
@@ -260,7 +260,7 @@ class MetricChangesTest {
     private static CaseComparison compareReal(List<MetricChanges.Pair> pairs) {
         BaselineCase baseline =
                 new BaselineCase("case", NullNode.instance, List.of(pairs.get(0).before()), revisions(), null, null);
-        MetricChanges compared = new MetricChanges(baseline, pairs, METRICS, 0.05, true);
+        MetricChanges compared = new MetricChanges(baseline, pairs, METRICS, 0.05);
         return new CaseComparison("case", pairs.size(), 0, 0, compared.changes(), compared.notes(), 0, false);
     }
 
@@ -285,8 +285,7 @@ class MetricChangesTest {
                 new BaselineCase("case", NullNode.instance, List.of(before), stored, null, null),
                 List.of(new MetricChanges.Pair(before, withPayloads(payloadsNow, metric, value))),
                 METRICS,
-                0.05,
-                true);
+                0.05);
 
         assertThat(new CaseComparison("case", 1, 0, 0, compared.changes(), compared.notes(), 0, false).fails())
                 .isEqualTo(isWorse);
@@ -301,8 +300,7 @@ class MetricChangesTest {
                 new BaselineCase("case", NullNode.instance, List.of(before), new TreeMap<>(), null, null),
                 List.of(new MetricChanges.Pair(before, withPayloads(0, metric, 900))),
                 METRICS,
-                0.05,
-                true);
+                0.05);
 
         assertThat(compared.uncompared()).containsExactly(new MetricNote(metric.name(), Kind.NOT_COMPARED, 1, 1));
     }
@@ -346,7 +344,7 @@ class MetricChangesTest {
         BaselineCase baseline = new BaselineCase(
                         "case", NullNode.instance, List.of(), isOldFormat ? null : revisions(), null, null)
                 .withGate(isGated ? List.of("deliveryRatio", "tLastSeconds") : null);
-        MetricChanges compared = new MetricChanges(baseline, pairs, METRICS, 0.05, true);
+        MetricChanges compared = new MetricChanges(baseline, pairs, METRICS, 0.05);
         return new CaseComparison("case", pairs.size(), 0, 0, compared.changes(), compared.notes(), 0, false);
     }
 

@@ -146,7 +146,7 @@ class StoredComparisonTest {
         assertRefused(first, other, "runs.csv");
         assertRefused(first, folder, "must be the output of 'lockstep sweep --out'");
         Path plan = other.resolve("sweep.json");
-        Files.writeString(plan, Files.readString(plan).replace("\"formatVersion\":1", "\"formatVersion\":9"));
+        Files.writeString(plan, Files.readString(plan).replace("\"formatVersion\":3", "\"formatVersion\":9"));
         assertRefused(first, other, "formatVersion=9");
     }
 

@@ -45,6 +45,7 @@ public final class Migrations {
     public static List<Migration> ofSweep(Supplier<List<String>> columns) {
         return List.of(
                 ofEveryVersion(file -> StoredRevision.stateInSweep(file, columns)),
+                new Migration(2, StoredRevision::stateSelected),
                 ofEveryVersion(file -> OmittedFields.fillInWritten(file.path(SCENARIO), revisionOf(file))));
     }
 

@@ -6,6 +6,9 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.scenario.ScenarioTree;
 import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
@@ -52,6 +55,23 @@ public final class StoredRevision {
     /** Merged shards have the version of the release that ran them, and the columns of the one that merged them. */
     static void stateInSweep(ObjectNode file, Supplier<List<String>> columns) {
         state(file, () -> Math.min(impliedBy(versionOf(file)), ofColumns(columns.get())));
+    }
+
+    /** The scenario or a parameter of such a sweep selected the behaviour of its rows. In later ones, it only records an origin. */
+    static void stateSelected(ObjectNode sweep) {
+        int ofRelease = sweep.path(ScenarioTree.REVISION).asInt();
+        SortedSet<Integer> selected = new TreeSet<>();
+        for (JsonNode axis : sweep.path("axes")) {
+            if (axis.path("path").asText().equals(ScenarioTree.REVISION)) {
+                axis.path("values").forEach(value -> selected.add(value.asInt(ofRelease)));
+            }
+        }
+        if (selected.isEmpty()) {
+            selected.add(sweep.path("scenario").path(ScenarioTree.REVISION).asInt(ofRelease));
+        }
+        if (!selected.equals(Set.of(ofRelease))) {
+            selected.forEach(sweep.putArray("selectedRevisions")::add);
+        }
     }
 
     /** Recognizes a release by the first column that it added to those of the first release. */
