@@ -6,6 +6,7 @@ import dev.lockstep.check.Undecided;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.NameOrder;
 import dev.lockstep.measure.Availability;
+import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.recording.RunLine;
 import dev.lockstep.recording.RunOrigin;
 import dev.lockstep.store.migration.OmittedFields;
@@ -156,7 +157,7 @@ final class RunQueries {
         return json == null ? null : mapper.bind(mapper.readTree(json), RunOrigin.class);
     }
 
-    /** Returns the mean of a metric for each distinct scenario with the given name. */
+    /** Returns the mean of a metric for each distinct scenario with the given name, over the runs of the current revision. */
     List<ScenarioMean> means(String scenario, String figure) {
         return database.query(
                 row -> new ScenarioMean(
@@ -165,10 +166,13 @@ final class RunQueries {
                         row.getDouble("mean")),
                 "SELECT any_value(s.content) AS content, count(*) AS runs, avg(f.value) AS mean"
                         + " FROM stored.run r JOIN stored.scenario s USING (scenario_hash) JOIN stored.figure f USING (run)"
+                        + " JOIN stored.origin o USING (run)"
                         + " WHERE r.scenario = ? AND r.clock = 'virtual' AND r.held AND f.name = ?"
+                        + " AND json_extract_string(o.content, 'runtimeRevision')::INTEGER = ?"
                         + " GROUP BY scenario_hash ORDER BY scenario_hash",
                 scenario,
-                figure);
+                figure,
+                RuntimeRevision.LATEST);
     }
 
     /** Parses the scenario overrides from their JSON column. */

@@ -10,6 +10,7 @@ import dev.lockstep.recording.RunLine;
 import dev.lockstep.scenario.ProcessMetric;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.store.ScenarioIdentity;
+import dev.lockstep.store.migration.OmittedFields;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,10 +33,14 @@ final class StoredScenarios {
     /**
      * Returns the identity of a scenario. Unlike its hash, this ignores the description and survives a release that
      * adds a field with a default.
+     *
+     * @param revision the runtime revision of its runs
      */
-    JsonNode identity(String hash) {
-        JsonNode identity = ScenarioIdentity.acrossVersions(content(hash));
-        // a trend spans revisions anyway, and must continue when a baseline pins its own after an upgrade
+    JsonNode identity(String hash, int revision) {
+        JsonNode scenario = content(hash);
+        OmittedFields.fillInResolved(scenario, revision);
+        JsonNode identity = ScenarioIdentity.acrossVersions(scenario);
+        // a trend spans revisions anyway
         return identity instanceof ObjectNode fields ? fields.without(ScenarioTree.REVISION) : identity;
     }
 

@@ -168,8 +168,10 @@ final class TrendQueries {
     }
 
     private List<Trend> trendsOf(Label label, Map<String, List<Batch>> byHash, List<String> measures) {
-        Map<JsonNode, List<String>> variants = byHash.keySet().stream()
-                .collect(Collectors.groupingBy(scenarios::identity, LinkedHashMap::new, Collectors.toList()));
+        Map<JsonNode, List<String>> variants = new LinkedHashMap<>();
+        byHash.forEach((hash, batches) -> variants.computeIfAbsent(
+                        scenarios.identity(hash, batches.get(0).runtimeRevision()), first -> new ArrayList<>())
+                .add(hash));
         RevisedScenarios.join(variants, hash -> byHash.getOrDefault(hash, List.of()));
         List<JsonNode> identities = List.copyOf(variants.keySet());
         List<Trend> trends = new ArrayList<>();

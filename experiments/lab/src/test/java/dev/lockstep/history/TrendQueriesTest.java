@@ -2,6 +2,7 @@ package dev.lockstep.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.recording.RecordedRuns;
@@ -225,6 +226,40 @@ class TrendQueriesTest {
                 .extracting(
                         trend -> trend.points().stream().map(TrendPoint::runs).toList())
                 .containsExactlyInAnyOrder(List.of(1L, 1L), List.of(1L));
+    }
+
+    @Tag("ci")
+    @Test
+    void skewedGroupsOfAReleaseThatRoutedByClientDoNotJoinATrendThatRoutesByKey() {
+        Scenario skewed = Scenario.fromYaml("""
+                {protocol: raft, groups: 2, nodes: 6, clients: 2, duration: 4s,
+                 workload: {openLoop: {rate: 20, start: 3s, operations: {keys: {count: 10, choice: ZIPFIAN, skew: 1}}}}}""");
+        try (Recorder recorder = RecordedRuns.begin(file(), 2)) {
+            recorder.add(skewed, Map.of(), Runner.run(skewed, 1));
+            recorder.add(skewed, Map.of(), Runner.run(skewed, 2));
+        }
+        HistoryStore.open(file()).close();
+        try (Database database = Database.open(file())) {
+            database.execute(EARLIER_REVISION.replace("9", "1"));
+            database.execute("UPDATE stored.run SET scenario_hash = 'without-routing' WHERE" + FIRST_RUN);
+            database.execute("INSERT INTO stored.scenario SELECT 'without-routing',"
+                    + " json_merge_patch(content, '{\"routing\": null}') FROM stored.scenario");
+        }
+
+        assertThat(trends("latency.p50"))
+                .extracting(trend -> trend.parameters().get("routing"))
+                .containsExactlyInAnyOrder("CLIENT", "AUTO");
+    }
+
+    @Test
+    void theKnownMeansOfAScenarioOmitTheRunsOfAnotherRevision() {
+        recordTwoPeriods(EARLIER_REVISION, SLOWER);
+
+        try (HistoryStore store = HistoryStore.open(file())) {
+            assertThat(store.means(scenario("nodes: 3").name(), "latencyP50Millis"))
+                    .extracting(ScenarioMean::runs, ScenarioMean::mean)
+                    .containsExactly(tuple(1L, 900.0));
+        }
     }
 
     private static Scenario scenario(String fields) {

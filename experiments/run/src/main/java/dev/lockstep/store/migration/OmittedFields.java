@@ -12,7 +12,7 @@ import dev.lockstep.workload.Routing;
 /**
  * Fills in what a field that a stored scenario omits meant in the revision that stored it. Without this, the field takes
  * the current default. Add a rule here for each new field whose default differs from the behaviour before it, and for
- * each changed default that was not stored.
+ * each changed default that was not stored. A corpus needs none, because its scenarios are only starting points.
  */
 @Internal
 public final class OmittedFields {
