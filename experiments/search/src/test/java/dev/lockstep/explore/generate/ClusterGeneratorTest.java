@@ -3,6 +3,7 @@ package dev.lockstep.explore.generate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.explore.Pins;
+import dev.lockstep.network.LinkOrdering;
 import dev.lockstep.protocol.InitialRecords;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.raft.RaftOptions;
@@ -13,6 +14,16 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ClusterGeneratorTest {
+
+    @Test
+    void swimGetsBothKindsOfLinkAlthoughItDefaultsToDatagrams() {
+        ClusterGenerator generator =
+                new ClusterGenerator(Scenario.builder("swim").build(), Pins.NONE);
+
+        assertThat(LongStream.range(0, 20).mapToObj(seed -> generator.any(new KeyedDraw(seed, "test", "cluster", 0))))
+                .extracting(cluster -> cluster.scenario().network().ordering())
+                .contains(LinkOrdering.values());
+    }
 
     @Tag("ci")
     @Test

@@ -3,7 +3,6 @@ package dev.lockstep.explore.generate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.byzantine.Behaviours;
-import dev.lockstep.data.UnsetFields;
 import dev.lockstep.explore.Pins;
 import dev.lockstep.explore.StartingPoint;
 import dev.lockstep.explore.Strategy;
@@ -98,7 +97,7 @@ class GeneratesEverythingTest {
         for (int seed = 0; seed < SCENARIO_SAMPLES; seed++) {
             Scenario scenario = swarm.scenario(seed);
             for (RecordComponent field : Scenario.class.getRecordComponents()) {
-                if (!OTHER_FIELDS.contains(field.getName()) && field.getType() != UnsetFields.class) {
+                if (!OTHER_FIELDS.contains(field.getName())) {
                     census.add(field.getName(), scenario, field);
                 }
             }
