@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalDouble;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -17,6 +18,8 @@ public final class ClockDrift {
 
     private static final double MAX_DRIFT = 0.3;
     private static final double MILLION = 1e6;
+
+    private static final double USEFUL_DRIFT = 0.01;
 
     private ClockDrift() {}
 
@@ -36,6 +39,17 @@ public final class ClockDrift {
      */
     public static double maxPartsPerMillion(double tolerated, int faults) {
         return Math.floor(Math.min(MAX_DRIFT, tolerated / (2 + tolerated) / Math.max(1, faults)) * MILLION);
+    }
+
+    /**
+     * Returns the drift of the slowest clock that is tolerated beside exact ones, or empty if it is too small to change the order
+     * of timeouts. With a tolerance of 0.25, it is -200,000.
+     */
+    public static OptionalDouble slowestPartsPerMillion(double tolerated) {
+        return tolerated < USEFUL_DRIFT
+                ? OptionalDouble.empty()
+                : OptionalDouble.of(
+                        Math.max(NodeFault.Clock.MIN_DRIFT, -Math.floor(MILLION * tolerated / (1 + tolerated))));
     }
 
     /**

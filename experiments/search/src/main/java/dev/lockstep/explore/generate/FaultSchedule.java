@@ -82,8 +82,8 @@ record FaultSchedule(
         Deployment<?> deployment = catalog.deployment();
         Duration healAt = times.healAt();
         RandomAdministration administration = administration(draw, deployment, from, healAt);
-        boolean hasSustainedDrift = draw.happens(
-                "clocks apart", catalog.toleratedDrift() < 1 ? SUSTAINED_DRIFT_IF_TRUSTED : SUSTAINED_DRIFT);
+        boolean hasSustainedDrift =
+                draw.happens("clocks apart", catalog.trustsClocks() ? SUSTAINED_DRIFT_IF_TRUSTED : SUSTAINED_DRIFT);
         FaultIntensity random = new FaultIntensityGenerator(draw, deployment, times, honestClients)
                 .between(from, healAt, hasSustainedDrift ? 0 : catalog.toleratedDrift());
 

@@ -26,9 +26,6 @@ final class Outages {
 
     private static final double HALF = 0.5;
 
-    /** A smaller difference between clocks does not change the order of timeouts. */
-    private static final double USEFUL_DRIFT = 0.01;
-
     private final LiveRun run;
     private final Subject subject;
     private final ReactiveLoad load;
@@ -131,19 +128,14 @@ final class Outages {
 
     /** Delays the timeouts of an isolated replica, as far as the scenario tolerates, so that it notices its isolation late. */
     private List<Fault> slowClock(int replica) {
-        double tolerated = ClockDrift.tolerated(subject.scenario());
-        double drift = -Math.floor(1e6 * tolerated / (1 + tolerated));
-        return tolerated < USEFUL_DRIFT
-                ? List.of()
-                : run
-                        .begin(at -> new NodeFault.Clock(
-                                NodeTarget.node(replica),
-                                at,
-                                null,
-                                Duration.ZERO,
-                                Math.max(NodeFault.Clock.MIN_DRIFT, drift)))
-                        .stream()
-                        .toList();
+        return ClockDrift.slowestPartsPerMillion(ClockDrift.tolerated(subject.scenario())).stream()
+                .boxed()
+                .flatMap(
+                        drift -> run
+                                .begin(at ->
+                                        new NodeFault.Clock(NodeTarget.node(replica), at, null, Duration.ZERO, drift))
+                                .stream())
+                .toList();
     }
 
     /** Returns whether a replica is cut off with a client. */

@@ -9,16 +9,21 @@ import dev.lockstep.explore.generate.ShortRun.Setting;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.sampling.SampleSize;
 import dev.lockstep.scenario.NodeOverride;
+import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.scenario.Violation;
 import dev.lockstep.scenario.checks.FaultModel;
 import dev.lockstep.workload.Phases;
 import dev.lockstep.workload.Workload;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ShortRunGeneratorTest {
@@ -35,6 +40,34 @@ class ShortRunGeneratorTest {
             assertThat(scenario.nodes()).isLessThanOrEqualTo(10);
             assertThat(new FaultModel(scenario).violated()).as("seed %d", seed).isEmpty();
         }
+    }
+
+    @Tag("ci")
+    @ParameterizedTest
+    @CsvSource({"0.1, false", "0.9, true", "1, true"})
+    void aSlowClockOfAnIsolatedLeaderCausesAStaleReadOnlyBeyondTheBoundOfItsLease(double drift, boolean isStale) {
+        List<String> pins = List.of(
+                "options.reads.mode=LEASE", "options.reads.clockDriftBound=0.1", "faultModel.clockDrift=" + drift);
+        ClusterGenerator clusters = new ClusterGenerator(
+                ScenarioTree.of(StartingPoint.of("raft")).with(pins).bind(), new Pins(pins));
+
+        Optional<Violation> first = LongStream.range(0, 30)
+                .mapToObj(seed -> Runner.run(slowWhileIsolated(clusters, seed), seed))
+                .flatMap(result -> result.violations().stream())
+                .findFirst();
+
+        assertThat(first.map(violation -> violation.detail().contains("stale read")))
+                .isEqualTo(isStale ? Optional.of(true) : Optional.empty());
+    }
+
+    private static Scenario slowWhileIsolated(ClusterGenerator clusters, long seed) {
+        ShortRunGenerator generator = ShortRunGenerator.ordinary(clusters, new KeyedDraw(seed, "test", "cluster", 0));
+        List<ShortRun.Step> steps = generator.variants().stream()
+                .filter(variant -> variant.name().endsWith("slow while isolated"))
+                .map(ShortRun.Step::new)
+                .toList();
+        assertThat(steps).hasSize(1);
+        return generator.scenario(ShortRun.only(steps), seed, ImmutableSortedMap.of());
     }
 
     @Test
