@@ -45,7 +45,7 @@ class OfferedLoadTest {
     @Test
     void aPipelineThatFillsInTheWindowIsNoOverloadAndHidesNone() {
         String fields =
-                "duration: 8s, window: {from: 0s}, network: {topology: {mesh: {delay: 1s}}}, workload: {openLoop: {start: 0s, rate: ";
+                "duration: 8s, window: {from: 0s}, network: {topology: {mesh: {delay: 1s}}, congestionControl: NONE}, workload: {openLoop: {start: 0s, rate: ";
         for (int seed = 1; seed <= 5; seed++) {
             assertThat(isOverloaded(fields + "150}}", seed)).isFalse();
             assertThat(isOverloaded(fields + "270}}", seed)).isTrue();
@@ -54,7 +54,8 @@ class OfferedLoadTest {
 
     @Test
     void aPipelineThatFillsAfterTheLoadHasWaitedIsNoOverloadAndHidesNone() {
-        String fields = "duration: 10s, network: {topology: {mesh: {delay: 1s}}}, workload: {openLoop: {rate: ";
+        String fields =
+                "duration: 10s, network: {topology: {mesh: {delay: 1s}}, congestionControl: NONE}, workload: {openLoop: {rate: ";
         for (int seed = 1; seed <= 5; seed++) {
             assertThat(isOverloaded(fields + "150}}", seed)).isFalse();
             assertThat(isOverloaded(fields + "270}}", seed)).isTrue();

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.within;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.Relation;
+import dev.lockstep.scenario.FastCluster;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
@@ -159,7 +160,7 @@ class ThresholdsTest {
 
     private static RunResult run(int seconds) {
         return Runner.run(
-                Scenario.builder("echo")
+                FastCluster.of(Scenario.builder("echo"))
                         .nodes(1)
                         .duration(Duration.ofSeconds(seconds))
                         .build(),

@@ -136,7 +136,12 @@ class TestClusterTest {
         }
     }
 
-    @ClusterTest(protocol = "raft", nodes = 3, seeds = 2)
+    /** With a varying delay, the follower may reject a heartbeat in time for the leader to send both entries again. */
+    @ClusterTest(
+            protocol = "raft",
+            nodes = 3,
+            seeds = 2,
+            set = {"network.latency=250us", "costs.apply=1us", "disk.fsync=100us"})
     void heldMessagesAreReleasedOneByOneOrDropped(TestCluster cluster) {
         cluster.put("x", "1");
         cluster.runFor(ofSeconds(1));

@@ -96,8 +96,10 @@ class AnchoredReplayTest {
                 .capsule();
     }
 
+    /** The clients keep their timeout, which would otherwise follow that of elections. */
     private static Capsule electingWithin(Capsule capsule, String least, String most) {
         ((ObjectNode) capsule.scenario().path("options"))
+                .put("retryTimeout", "1s")
                 .put("electionTimeoutMin", least)
                 .put("electionTimeoutMax", most);
         return capsule;

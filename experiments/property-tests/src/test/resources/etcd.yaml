@@ -1,2 +1,0 @@
-protocol: raft
-preset: etcd
