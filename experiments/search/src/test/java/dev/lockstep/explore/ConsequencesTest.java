@@ -28,11 +28,11 @@ class ConsequencesTest {
                   - dropMessages: {type: AppendEntries, to: 2, at: 3s, lasts: 15s}
                 duration: 40s
                 """);
-        Violation first = Runner.prepare(scenario, 81)
+        Violation first = Runner.prepare(scenario, 10)
                 .findViolation(ProgressListener.NONE)
                 .orElseThrow();
 
-        assertThat(Consequences.of(Capsule.of(Runner.prepare(scenario, 81), first), ProgressListener.NONE))
+        assertThat(Consequences.of(Capsule.of(Runner.prepare(scenario, 10), first), ProgressListener.NONE))
                 .map(FailureShape::check)
                 .contains("leader-completeness", "committed-stays");
     }
