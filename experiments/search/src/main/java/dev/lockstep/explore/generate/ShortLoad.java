@@ -11,6 +11,7 @@ import dev.lockstep.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,6 +30,7 @@ record ShortLoad(
         implements RecoveryPhase.Load {
 
     private static final List<Double> READ_FRACTIONS = List.of(0.5, 0.0, 1.0);
+    private static final double MOSTLY_READS = 0.9;
     private static final List<Integer> VALUE_BYTES = List.of(1, 100, 600);
 
     // in operations per longest timeout
@@ -45,7 +47,9 @@ record ShortLoad(
         /** The rate and the operations change with each step, and the load may pause. */
         CHANGING,
         /** The rate peaks around each step. */
-        BURSTS
+        BURSTS,
+        /** Some read falls between the election of a leader and the end of its predecessor's lease. Only for runs with clock faults. */
+        DENSE_READS
     }
 
     /** Returns the values of the workload's settings for a cluster. */
@@ -57,7 +61,7 @@ record ShortLoad(
                     Setting.LOAD,
                     ExploredControllers.needOpenLoop(clusters.base())
                             ? List.of(Shape.STEADY, Shape.SPARSE)
-                            : List.of(Shape.values()));
+                            : List.copyOf(EnumSet.range(Shape.STEADY, Shape.BURSTS)));
             settings.put(Setting.KEYS, List.of(1, 3, 20));
             settings.put(Setting.VALUE_BYTES, VALUE_BYTES);
         }
@@ -81,6 +85,9 @@ record ShortLoad(
                     case CLOSED_LOOP -> List.of(generator.closed(STEADY_RATE, start, healAt, mix));
                     case CHANGING -> changing(generator, start, mix);
                     case BURSTS -> bursts(generator, start, mix);
+                    case DENSE_READS ->
+                        List.of(open(
+                                generator, PEAK_RATE, start, healAt, mix(generator, MOSTLY_READS, VALUE_BYTES.get(1))));
                 });
         if (stop.compareTo(healAt) > 0) {
             // reads and writes of the same keys reveal what the faults have lost; stuck clients would stop a closed

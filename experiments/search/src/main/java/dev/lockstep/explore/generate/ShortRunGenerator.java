@@ -169,6 +169,7 @@ public final class ShortRunGenerator {
         Map<Setting, Object> chosen = new EnumMap<>(Setting.class);
         settings.forEach((setting, values) -> {
             Object sampled = switch (setting) {
+                case LOAD -> testsLease(run) ? ShortLoad.Shape.DENSE_READS : draw.oneOf(setting.name(), values);
                 case LIVE_OPTIONS -> draw.rarely("live options");
                 case READ_FRACTION -> draw.happens("extreme reads", 0.3) ? draw.oneOf("reads", values) : values.get(0);
                 default -> draw.oneOf(setting.name(), values);
@@ -176,6 +177,11 @@ public final class ShortRunGenerator {
             chosen.put(setting, run.settings().getOrDefault(setting, sampled));
         });
         return chosen;
+    }
+
+    private boolean testsLease(ShortRun run) {
+        return catalog.testsLeases()
+                && run.steps().stream().anyMatch(step -> step.variant().type() == FaultType.CLOCK);
     }
 
     private Ending ending(ShortRun run, KeyedDraw draw) {

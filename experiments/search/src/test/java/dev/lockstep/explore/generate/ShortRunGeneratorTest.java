@@ -63,7 +63,7 @@ class ShortRunGeneratorTest {
     private static Scenario slowWhileIsolated(ClusterGenerator clusters, long seed) {
         ShortRunGenerator generator = ShortRunGenerator.ordinary(clusters, new KeyedDraw(seed, "test", "cluster", 0));
         List<ShortRun.Step> steps = generator.variants().stream()
-                .filter(variant -> variant.name().endsWith("slow while isolated"))
+                .filter(variant -> variant.name().equals("clock (slow while isolated)"))
                 .map(ShortRun.Step::new)
                 .toList();
         assertThat(steps).hasSize(1);
