@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.page.Fact;
 import dev.lockstep.page.Folded;
+import dev.lockstep.scenario.FastCluster;
 import dev.lockstep.scenario.NoteCounts;
 import dev.lockstep.scenario.RunNote;
 import dev.lockstep.scenario.RunNote.Kind;
@@ -91,7 +92,7 @@ class NoteReportTest {
     })
     void cellsWithDifferentFailoverLimitsAreNotedWhereDowntimeIsShown(
             String secondCell, String delay, boolean hasFault, String shown, boolean isNoted) {
-        String yaml = "{protocol: pbft, duration: 6s, network: {topology: {mesh: {delay: %s}}}, faults: [%s]}";
+        String yaml = FastCluster.MACHINES + "protocol: pbft\nduration: 6s\nnetwork: {latency: %s}\nfaults: [%s]";
         String fault = hasFault ? "pause: {node: leader, at: 4s, lasts: 300ms}" : "";
         Scenario near = Scenario.fromYaml(yaml.formatted("1ms", fault));
         Scenario far = Scenario.fromYaml(yaml.formatted(delay, fault));
