@@ -64,7 +64,7 @@ class ShrinkCommandTest {
                         .out)
                 .contains("\nreproduced: ");
         Path scenario = folder.resolve("echo-test-seed-1-shrunk.yaml");
-        assertThat(Files.readString(scenario)).hasLineCount(9).contains("\nseed: 1\n");
+        assertThat(Files.readString(scenario)).hasLineCount(10).contains("\nseed: 1\n", "\nruntimeRevision: ");
         assertThat(execute("run", scenario.toString(), "--out", folder.toString()).out)
                 .contains("answer-limit");
     }
