@@ -21,7 +21,7 @@ class CapacityExperimentTest {
     /** With the short delay, throughput dips on its way to the peak. With the long one, a run has only a few large batches. */
     @Tag("ci")
     @ParameterizedTest
-    @CsvSource({"250us, 1", "250us, 2", "5ms, 1"})
+    @CsvSource({"250us, 1", "250us, 3", "5ms, 1"})
     void raftPeaksAtTheLimitOfItsLeadersCpu(String delay, long seed) {
         ScorecardPlan plan = new ScorecardBuilder(List.of("raft", "pbft"))
                 .environment(Scenario.fromYaml("""
