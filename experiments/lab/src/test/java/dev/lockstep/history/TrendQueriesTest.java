@@ -188,7 +188,8 @@ class TrendQueriesTest {
                 SLOWER,
                 "UPDATE stored.run SET fingerprint = 'other', scenario_hash = 'former-defaults' WHERE" + FIRST_RUN,
                 "INSERT INTO stored.scenario SELECT 'former-defaults',"
-                        + " json_merge_patch(content, '{\"costs\": {\"receiveMessage\": \"77us\"}}') FROM stored.scenario");
+                        + " json_merge_patch(content, '{\"costs\": {\"receiveMessage\": \"77us\"},"
+                        + " \"network\": {\"maxWindow\": null, \"slowStartAfterIdle\": null}}') FROM stored.scenario");
 
         assertThat(trends("latency.p50")).singleElement().satisfies(trend -> {
             assertThat(trend.parameters()).isEmpty();
