@@ -10,6 +10,7 @@ import dev.lockstep.comparison.Difference;
 import dev.lockstep.metric.Metrics;
 import dev.lockstep.report.Summary;
 import dev.lockstep.scenario.Checks;
+import dev.lockstep.scenario.FastCluster;
 import dev.lockstep.scenario.Scenario;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -184,8 +185,9 @@ class BaselineGateTest {
 
     @Test
     void aDeviationCountsOnlyAboveTheResolutionOfTheHistogram() {
-        Experiment gossip =
-                Experiment.of(scenario("gossip", "250us")).measure(Metrics.of("gossip", "latency.deviation"));
+        Experiment gossip = Experiment.of(
+                        FastCluster.of(scenario("gossip", "250us").toBuilder()).build())
+                .measure(Metrics.of("gossip", "latency.deviation"));
         save(gossip);
 
         assertThat(compare(gossip.vary("costs.receiveMessage", "4950ns"))

@@ -130,7 +130,9 @@ class CapacityResultTest {
                 protocol: raft
                 nodes: 3
                 clients: 2
-                costs: {receiveMessage: 5ms}
+                network: {latency: 250us, congestionControl: NONE}
+                costs: {receiveMessage: 5ms, apply: 1us, receiveByteNanos: 0.5, sendByteNanos: 0.5}
+                disk: {fsync: {logNormal: {median: 100us, p90: 250us}}, writeByteNanos: 1}
                 workload: {openLoop: {start: 1s, rate: 20}}
                 duration: 5s
                 """);
