@@ -1,7 +1,6 @@
-# Answers to queries of an earlier term come late. Seed 74.
+# Answers to queries of an earlier term come late. Seed 4.
 name: answers-of-an-earlier-term
 protocol: microraft
-runtimeRevision: 2
 options: {leaderHeartbeatTimeout: 2s}
 nodes: 4
 clients: 3

@@ -1,7 +1,6 @@
 # Half of four voters commit writes. The other half then elects a deposed leader that has an uncommitted removal. Seed 1.
 name: half-of-the-voters-commit
 protocol: microraft
-runtimeRevision: 2
 nodes: 4
 clients: 2
 options: {leaderHeartbeatPeriod: 1s, leaderHeartbeatTimeout: 2s}

@@ -1,6 +1,5 @@
 name: random-faults
 protocol: microraft
-runtimeRevision: 2
 nodes: 4
 clients: 2
 options: {leaderHeartbeatPeriod: 1s, leaderHeartbeatTimeout: 2s, leaderElectionTimeout: 300ms, commitCountToTakeSnapshot: 10, maxPendingLogEntryCount: 10, appendEntriesRequestBatchSize: 2, initialVoters: 3, clientTimeout: 500ms, transferSnapshotsFromFollowersEnabled: true}

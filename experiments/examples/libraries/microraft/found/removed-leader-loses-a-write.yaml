@@ -1,7 +1,6 @@
 # A leader of two voters is removed and starts again while the other one is down: what was committed since is replaced. Seed 34.
 name: removed-leader-loses-a-write
 protocol: microraft
-runtimeRevision: 2
 options: {initialLearners: 2}
 nodes: 4
 clients: 2

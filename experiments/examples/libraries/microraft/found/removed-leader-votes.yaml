@@ -1,7 +1,6 @@
 # A leader is removed and starts again: it counts its own vote, so two servers lead in one term. Seed 1.
 name: removed-leader-votes
 protocol: microraft
-runtimeRevision: 2
 nodes: 4
 clients: 2
 options: {leaderHeartbeatPeriod: 1s, leaderHeartbeatTimeout: 2s}

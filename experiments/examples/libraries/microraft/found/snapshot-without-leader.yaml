@@ -1,7 +1,6 @@
 # A member receives the end of a snapshot while it knows no leader. Seed 1315.
 name: snapshot-without-leader
 protocol: microraft
-runtimeRevision: 2
 options: {commitCountToTakeSnapshot: 10, initialVoters: 3}
 nodes: 4
 clients: 1

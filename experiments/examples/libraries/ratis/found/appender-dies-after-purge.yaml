@@ -1,7 +1,6 @@
 # A server that needs the first entry of the leader's purged log never catches up.
 name: appender-dies-after-purge
 protocol: ratis
-runtimeRevision: 2
 options: {rpcTimeout: 300ms, clientTimeout: 300ms, caughtFailures: CONTINUE}
 nodes: 3
 clients: 1

@@ -1,7 +1,6 @@
 # A deposed leader's uncommitted entries count as copies of the new leader's entries, which are committed and then lost.
 name: heartbeat-commits-entries
 protocol: ratis
-runtimeRevision: 2
 options: {rpcTimeout: 300ms, clientTimeout: 300ms}
 nodes: 3
 clients: 4

@@ -1,7 +1,6 @@
 # Power fails shortly after a follower has installed a snapshot. It restarts with a purged log and its old snapshot, and spins.
 name: installed-snapshot-is-lost
 protocol: ratis
-runtimeRevision: 2
 nodes: 3
 clients: 2
 options: {snapshotThreshold: 20, segmentBytes: 1024, rpcTimeout: 500ms, clientTimeout: 300ms, preemption: 3}

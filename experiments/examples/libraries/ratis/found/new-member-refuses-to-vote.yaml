@@ -1,11 +1,11 @@
 # Both servers restart while the second is being added. The group never has a leader again.
 name: new-member-refuses-to-vote
 protocol: ratis
-runtimeRevision: 2
 options: {initialVoters: 1, rpcTimeout: 300ms, stepDownWait: 300ms, clientTimeout: 300ms}
 nodes: 2
 clients: 1
 network: {ordering: DATAGRAM}
+disk: {fsync: {logNormal: {median: 100us, p90: 250us}}, writeByteNanos: 1}
 workload: {closedLoop: {thinkTime: 100ms}}
 administration: [{at: 1s, action: {addServer: {server: 1}}}]
 faults:

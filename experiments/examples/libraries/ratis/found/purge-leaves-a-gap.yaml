@@ -1,7 +1,6 @@
 # Power fails after a purge, and only its first deletions survive. The server never starts again.
 name: purge-leaves-a-gap
 protocol: ratis
-runtimeRevision: 1
 options: {segmentBytes: 512}
 nodes: 3
 clients: 1

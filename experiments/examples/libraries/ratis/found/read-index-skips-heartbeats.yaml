@@ -1,7 +1,6 @@
 # A partitioned leader serves linearizable reads without contacting a follower, while a new leader accepts writes.
 name: read-index-skips-heartbeats
 protocol: ratis
-runtimeRevision: 2
 options: {reads: READ_INDEX, rpcTimeout: 300ms, clientTimeout: 50ms}
 nodes: 3
 clients: 2

@@ -1,7 +1,6 @@
 # The leader changes during the removal of a server, which then cannot be added again.
 name: removed-server-keeps-its-appender
 protocol: ratis
-runtimeRevision: 2
 options: {rpcTimeout: 300ms, clientTimeout: 300ms}
 nodes: 4
 clients: 1

@@ -1,7 +1,6 @@
 # A write fails on a deposed leader, and its retry is committed by the next leader.
 name: retry-cache-entry-completed-twice
 protocol: ratis
-runtimeRevision: 2
 options: {rpcTimeout: 300ms, clientTimeout: 1s}
 nodes: 3
 clients: 1

@@ -1,7 +1,6 @@
 # Power fails while an entry is being written to preallocated space. The server never starts again.
 name: torn-entry-prevents-restart
 protocol: ratis
-runtimeRevision: 2
 options: {rpcTimeout: 300ms, clientTimeout: 300ms}
 nodes: 3
 clients: 2

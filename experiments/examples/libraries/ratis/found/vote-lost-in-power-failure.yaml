@@ -1,7 +1,6 @@
 # Power fails directly after an election. The servers forget their votes and elect another leader for the same term.
 name: vote-lost-in-power-failure
 protocol: ratis
-runtimeRevision: 2
 nodes: 3
 clients: 1
 workload: {closedLoop: {thinkTime: 100ms}}

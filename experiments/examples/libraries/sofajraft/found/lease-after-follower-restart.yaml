@@ -1,6 +1,5 @@
 name: lease-after-follower-restart
 protocol: sofajraft
-runtimeRevision: 2
 nodes: 3
 clients: 4
 options: {reads: LEASE, followerReads: true, maxElectionDelay: 200ms, clientTimeout: 50ms}

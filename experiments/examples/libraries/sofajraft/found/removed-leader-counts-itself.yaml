@@ -1,6 +1,5 @@
 name: removed-leader-counts-itself
 protocol: sofajraft
-runtimeRevision: 2
 nodes: 4
 clients: 4
 options: {reads: READ_INDEX, followerReads: true, maxElectionDelay: 100ms, clientTimeout: 50ms}

@@ -1,6 +1,5 @@
 name: sole-voter-reads-early
 protocol: sofajraft
-runtimeRevision: 2
 nodes: 2
 clients: 4
 options: {reads: READ_INDEX, followerReads: true, clientTimeout: 50ms}

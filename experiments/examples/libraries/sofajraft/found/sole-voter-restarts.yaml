@@ -1,6 +1,5 @@
 name: sole-voter-restarts
 protocol: sofajraft
-runtimeRevision: 1
 nodes: 1
 clients: 4
 options: {reads: READ_INDEX, clientTimeout: 20ms}

@@ -1,6 +1,5 @@
 name: vote-timeout-during-log-flush
 protocol: sofajraft
-runtimeRevision: 2
 nodes: 2
 clients: 4
 options: {maxElectionDelay: 100ms}
@@ -11,4 +10,4 @@ administration:
   - {at: 2500ms, action: {transferLeadership: {server: 0}}}
   - {at: 4s, action: {removeServer: {server: 0}}}
 faults:
-  - trigger: {when: RECEIVE, type: TimeoutNow, node: 1, at: 4s, lasts: 1s, inject: [slow: {node: self, lasts: 1s, diskFactor: 300}]}
+  - trigger: {when: RECEIVE, type: TimeoutNow, node: 1, at: 4s, lasts: 1s, inject: [slow: {node: self, lasts: 2s, diskFactor: 300}]}

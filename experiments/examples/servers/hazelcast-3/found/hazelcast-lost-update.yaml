@@ -1,7 +1,6 @@
 # Both sides of a partition accept updates of a map. When they merge, the updates of one side are discarded.
 name: hazelcast-lost-update
 protocol: server
-runtimeRevision: 5
 nodes: 3
 clients: 2
 options:

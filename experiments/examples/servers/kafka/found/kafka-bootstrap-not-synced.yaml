@@ -1,7 +1,6 @@
 # A power failure soon after the disk was formatted leaves bootstrap.checkpoint empty, and the server cannot start again.
 name: kafka-bootstrap-not-synced
 protocol: server
-runtimeRevision: 4
 nodes: 3
 clients: 2
 options:

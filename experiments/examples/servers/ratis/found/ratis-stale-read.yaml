@@ -1,7 +1,6 @@
 # A partitioned leader serves LINEARIZABLE reads while its successor accepts writes. It also runs with lockstep real.
 name: ratis-stale-read
 protocol: server
-runtimeRevision: 3
 nodes: 3
 clients: 2
 options:

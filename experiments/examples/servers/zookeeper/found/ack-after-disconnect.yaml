@@ -1,7 +1,6 @@
 # A follower loses its leader while it syncs a write.
 name: ack-after-disconnect
 protocol: server
-runtimeRevision: 2
 nodes: 3
 options:
   variables: {version: 3.7.2}

@@ -1,7 +1,6 @@
 # A follower rejoins under load, and receives a commit before it is up to date.
 name: commit-during-sync
 protocol: server
-runtimeRevision: 2
 nodes: 3
 options:
   variables: {version: 3.7.2}

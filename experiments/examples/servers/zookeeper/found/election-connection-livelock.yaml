@@ -1,7 +1,6 @@
 # Server 1 never rejoins. As shrunk by explore; it depends on the seed and on JDK 25.
 name: election-connection-livelock
 protocol: server
-runtimeRevision: 2
 nodes: 3
 options:
   variables: {version: 3.4.12}
@@ -30,8 +29,9 @@ options:
     forbidden: [Digests are not matching, NullPointerException]
 seed: 12
 clients: 2
-network: {topology: {mesh: {delay: {uniform: {min: 175us, max: 3.5ms}}}}}
-disk: {fsync: 700us}
+network: {topology: {mesh: {delay: {uniform: {min: 175us, max: 3.5ms}}}}, congestionControl: NONE}
+costs: {apply: 1us, receiveByteNanos: 0.5, sendByteNanos: 0.5}
+disk: {fsync: 700us, writeByteNanos: 1}
 workload:
   script:
     - {at: 1.355616484s, client: 0, kind: APPEND, key: k0, value: "0-4;", size: 20B}

@@ -1,7 +1,6 @@
 # A power failure soon after an election, and further ones while the next starts repair its damage.
 name: epoch-file-left-empty
 protocol: server
-runtimeRevision: 2
 nodes: 3
 options:
   variables: {version: 3.9.7}

@@ -1,7 +1,6 @@
 # A power failure of the leader soon after its election. The server can never start again.
 name: epoch-older-than-log
 protocol: server
-runtimeRevision: 2
 nodes: 3
 options:
   variables: {version: 3.4.12}

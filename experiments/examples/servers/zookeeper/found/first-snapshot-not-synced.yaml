@@ -1,7 +1,6 @@
 # A power failure soon after the first start. The server can never start again.
 name: first-snapshot-not-synced
 protocol: server
-runtimeRevision: 2
 nodes: 3
 options:
   variables: {version: 3.9.7}

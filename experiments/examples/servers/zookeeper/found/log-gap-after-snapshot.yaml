@@ -1,8 +1,8 @@
 # Three partitions. A server catches up from a snapshot, is elected, and synchronizes a follower from its log, which has a gap.
-# As shrunk by explore; it needs seed 71.
+# As shrunk by explore; it depends on the seed.
 name: log-gap-after-snapshot
+seed: 71
 protocol: server
-runtimeRevision: 5
 nodes: 3
 options:
   variables: {version: 3.10.0}
@@ -30,6 +30,9 @@ options:
     leader: Have quorum of supporters
     forbidden: [Digests are not matching]
 clients: 1
+network: {latency: 250us, congestionControl: NONE}
+costs: {apply: 1us, receiveByteNanos: 0.5, sendByteNanos: 0.5}
+disk: {fsync: {logNormal: {median: 100us, p90: 250us}}, writeByteNanos: 1}
 workload:
   script:
     - {at: 1us, client: 0, kind: PUT, key: k0, value: "v0;"}

@@ -1,7 +1,6 @@
 # Server 0 receives a snapshot, loses it in a power failure, and serves an empty tree.
 name: received-snapshot-not-synced
 protocol: server
-runtimeRevision: 2
 nodes: 3
 options:
   variables: {version: 3.4.12}

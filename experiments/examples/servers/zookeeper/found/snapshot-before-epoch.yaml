@@ -1,8 +1,7 @@
 # A follower with a slow disk is killed while it syncs a snapshot from the leader. It can never start again.
 name: snapshot-before-epoch
-seed: 2
+seed: 3
 protocol: server
-runtimeRevision: 2
 nodes: 3
 options:
   variables: {version: 3.9.7}
@@ -29,6 +28,7 @@ options:
   log:
     leader: Have quorum of supporters
 clients: 1
+disk: {fsync: {logNormal: {median: 100us, p90: 250us}}, writeByteNanos: 1}
 workload: {script: []}
 faults:
   - kill: {node: 0, at: 1s, restartAfter: 3s}

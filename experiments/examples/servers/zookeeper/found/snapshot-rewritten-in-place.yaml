@@ -3,7 +3,6 @@
 # k0 is written twice, because the first request fails on some seeds.
 name: snapshot-rewritten-in-place
 protocol: server
-runtimeRevision: 5
 nodes: 3
 options:
   variables: {version: 3.9.7}

@@ -1,7 +1,6 @@
 # Server 2 keeps a write that was never committed. No disk loses anything.
 name: snapshot-survives-truncation
 protocol: server
-runtimeRevision: 2
 nodes: 3
 options:
   variables: {version: 3.9.7}

@@ -1,7 +1,7 @@
 # The leader is killed while a follower with a slow disk catches up. That follower is elected, and an acknowledged write is lost.
 name: vote-omits-synced-entries
+seed: 3
 protocol: server
-runtimeRevision: 2
 nodes: 3
 options:
   variables: {version: 3.8.6}
@@ -28,6 +28,7 @@ options:
   log:
     leader: Have quorum of supporters
 clients: 1
+disk: {fsync: {logNormal: {median: 100us, p90: 250us}}, writeByteNanos: 1}
 workload:
   script:
     - {at: 1s, client: 0, kind: PUT, key: k0, value: a}

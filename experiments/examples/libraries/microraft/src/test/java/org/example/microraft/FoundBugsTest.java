@@ -23,9 +23,9 @@ class FoundBugsTest {
         "removed-leader-votes, 1, 0.5 0.7 0.9",
         "removed-leader-loses-a-write, 34, 0.5 0.7 0.9",
         "snapshot-without-leader, 1315, 0.5 0.7 0.9",
+        "leader-with-half-a-snapshot, 1, 0.5 0.7 0.9",
         "snapshot-over-member-change, 1, 0.5 0.7",
-        "leader-with-half-a-snapshot, 377, 0.5 0.7",
-        "answers-of-an-earlier-term, 74, 0.5 0.7",
+        "answers-of-an-earlier-term, 4, 0.5 0.7",
         "writes-that-fail, 1, 0.5 0.7",
     })
     void aScenarioFailsOnlyInTheAffectedReleases(String name, long seed, String releases) throws IOException {
