@@ -8,6 +8,7 @@ import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.InFlightLimit;
 import dev.lockstep.protocol.Invoke;
 import dev.lockstep.protocol.KeyValueOperation;
 import dev.lockstep.protocol.Outcome;
@@ -45,7 +46,7 @@ class RequestsTest {
     @Test
     void aClientAwaitsMatchingRepliesFromDifferentReplicas() {
         RecordingContext context = new RecordingContext(CLIENT);
-        BftClient client = new BftClient(CLUSTER, 2, 1_000, 1);
+        BftClient client = new BftClient(CLUSTER, 2, 1_000, new InFlightLimit(1, 1));
         client.receive(context, NodeContext.ENVIRONMENT, new Invoke(1, PUT));
         client.receive(context, NodeContext.ENVIRONMENT, new Invoke(2, PUT));
         client.receive(context, 0, new Answer(1, Outcome.DONE));
@@ -65,7 +66,7 @@ class RequestsTest {
     @Test
     void aClientRepeatsAnUnansweredRequest() {
         RecordingContext context = new RecordingContext(CLIENT);
-        BftClient client = new BftClient(CLUSTER, 2, 1_000, 1);
+        BftClient client = new BftClient(CLUSTER, 2, 1_000, new InFlightLimit(1, 1));
         client.receive(context, NodeContext.ENVIRONMENT, new Invoke(0, PUT));
         context.advance(Duration.ofNanos(1_000));
 
