@@ -10,6 +10,6 @@ administration:
   - {at: 2500ms, action: {transferLeadership: {server: 0}}}
   - {at: 4s, action: {removeServer: {server: 0}}}
 faults:
-  - trigger: {when: EMIT, type: MembersChanged, node: 2, at: 4s, lasts: 1s, inject: [partition: {lasts: 2s, groups: [[0, 1, 4, 5], [2, 3, 6, 7]]}]}
+  - trigger: {when: EMIT, type: MembersChanged, nodes: [2, 3], at: 4s, lasts: 1s, inject: [partition: {lasts: 2s, groups: [[0, 1, 4, 5], [2, 3, 6, 7]]}]}
   - clock: {node: 0, at: 4s, lasts: 3s, driftPartsPerMillion: -500000}
 checks: {linearizability: true}

@@ -64,7 +64,7 @@ class MicroRaftTest {
 
     /** With seeds that do not meet what is in the folder found. */
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 5, 6})
+    @ValueSource(longs = {1, 2, 5, 6, 7})
     void whateverHappensAnswersAreThoseOfOneServer(long seed) {
         holds("""
             randomFaults: {from: 2s, healAt: 15s}
