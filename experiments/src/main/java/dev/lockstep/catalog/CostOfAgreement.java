@@ -169,6 +169,7 @@ public final class CostOfAgreement {
                 .vary("nodes", 4, 7, 10)
                 .vary("costs.sendMessage", "200us")
                 .vary("costs.receiveMessage", "200us")
+                .vary("costs.apply", "0s") // the predictions count only messages
                 .threshold("latency.p99<500ms")
                 .seeds(1, 2)
                 .capacity(0.05, 5_000);
