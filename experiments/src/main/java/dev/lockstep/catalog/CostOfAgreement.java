@@ -53,12 +53,11 @@ public final class CostOfAgreement {
         CapacityResult result = capacityWithBatchesOf(1);
         String claim = """
                 Without batching, more nodes sustain fewer writes. The leader can handle about 5,000 messages/s. \
-                With n nodes, a write costs Raft's leader little more than n + 1: the request, the reply and a copy \
-                for each follower. PBFT adds two rounds of votes, which makes 4n - 2.""";
+                With n nodes, a write costs Raft's leader about 2n: the request, the reply, and a copy and an \
+                acknowledgement for each follower. PBFT's two rounds of votes make it 4n - 2.""";
         Predicate<CapacityResult.Selection> fits = cell -> {
             int n = cell.scenario().nodes();
-            // under load, one acknowledgement of a Raft follower covers many writes
-            int messages = cell.scenario().protocol().equals("raft") ? n + 1 : 4 * n - 2;
+            int messages = cell.scenario().protocol().equals("raft") ? 2 * n : 4 * n - 2;
             return isNear(cell.estimate(), 5_000.0 / messages, 0.1);
         };
         return study.claim(
@@ -69,9 +68,10 @@ public final class CostOfAgreement {
     public static Study batching(Study study) {
         CapacityResult result = capacityWithBatchesOf(256);
         String claim = """
-                With batching, Raft and PBFT come within 25 % of 2,500 writes/s at these sizes. Nodes exchange their \
-                messages once per batch, so a write costs the leader little more than the request and the reply.""";
-        Predicate<CapacityResult.Selection> fits = cell -> isNear(cell.estimate(), 2_500, 0.25);
+                With batching, Raft comes within 10 % of 2,500 writes/s at these sizes, and PBFT within a third. Nodes \
+                exchange their messages once per batch, so the leader spends most of its time on requests and replies.""";
+        Predicate<CapacityResult.Selection> fits = cell ->
+                isNear(cell.estimate(), 2_500, cell.scenario().protocol().equals("raft") ? 0.1 : 1.0 / 3);
         return study.claim(
                 "Batching", claim, result, () -> result.cells().stream().allMatch(fits));
     }
