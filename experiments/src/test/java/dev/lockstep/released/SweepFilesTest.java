@@ -114,6 +114,18 @@ class SweepFilesTest {
     }
 
     @Test
+    void aStoredThresholdOnAMetricThatNoRunHasAnyMoreAppliesToTheStoredValues() throws IOException {
+        copy("4c4e9e5ab", directory);
+        Path stored = directory.resolve("noted/sweep");
+        Path thresholds = Files.copy(directory.resolve("shard-1/thresholds.json"), stored.resolve("thresholds.json"));
+        edit(thresholds, text -> text.replace("latency.p50<5s", "tcpRateExcess<5"));
+
+        assertThat(execute(1, "merge", stored, "--out", directory.resolve("merged")))
+                .contains("tcpRateExcess<5 CROSSED in 2 of 2 runs, including 1 without a value; at worst 8.")
+                .doesNotContain("repeating");
+    }
+
+    @Test
     void shardsKeepTheirThresholds() throws IOException {
         copy("4c4e9e5ab", directory);
 

@@ -103,6 +103,12 @@ final class Threshold {
         return threshold;
     }
 
+    /** Returns the name of the metric as the text writes it, unless the text is no threshold. */
+    static Optional<String> metricIn(String text) {
+        Matcher form = FORM.matcher(NumberText.strip(text));
+        return form.matches() ? Optional.of(form.group(1)) : Optional.empty();
+    }
+
     String text() {
         return text;
     }

@@ -87,6 +87,15 @@ public final class Thresholds {
                 .toList());
     }
 
+    /** Returns a registry that also has the metrics of stored thresholds, which may exist only in the release that stored them. */
+    @Internal
+    public static MetricRegistry withMetricsOf(List<String> stored, MetricRegistry metrics) {
+        return metrics.withReported(stored.stream()
+                .flatMap(text -> Threshold.metricIn(text).stream())
+                .filter(name -> metrics.findWritten(name).isEmpty())
+                .toList());
+    }
+
     /** Returns an error message for each threshold that is invalid for the metrics of a registry. */
     @Internal
     public static List<String> problems(List<String> texts, MetricRegistry metrics) {

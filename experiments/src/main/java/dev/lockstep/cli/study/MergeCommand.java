@@ -9,6 +9,7 @@ import dev.lockstep.cli.ThresholdOption;
 import dev.lockstep.cli.failure.ExplorationMerge;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.metric.MetricConstants;
+import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.report.GridOutput;
 import dev.lockstep.runner.SweepTask;
 import dev.lockstep.scenario.MetricSelection;
@@ -93,14 +94,15 @@ public final class MergeCommand extends Subcommand {
             }
             List<String> ofShards = ShardThresholds.read(folders);
             List<String> texts = thresholds.texts().isEmpty() ? ofShards : thresholds.texts();
-            Thresholds bounds = Thresholds.parse(texts, plan.metrics());
+            MetricRegistry metrics = Thresholds.withMetricsOf(ofShards, plan.metrics());
+            Thresholds bounds = Thresholds.parse(texts, metrics);
             ofShards.stream()
                     .filter(text -> !texts.contains(text))
                     .forEach(text -> session.messages()
                             .println("note: --threshold replaces " + text + " of the shards, which is not evaluated"));
             session.claimOutput(out);
             Thresholds own =
-                    Thresholds.parse(ofShards.stream().filter(texts::contains).toList(), plan.metrics());
+                    Thresholds.parse(ofShards.stream().filter(texts::contains).toList(), metrics);
             SweepExecution execution =
                     shards.gating(bounds.metrics(), own.metrics()).execution(out, session::status);
             SweepTask task = new SweepTask(execution, new GridOutput(execution, measures))
