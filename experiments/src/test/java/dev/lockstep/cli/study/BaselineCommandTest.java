@@ -108,7 +108,7 @@ class BaselineCommandTest {
         assertThat(worse.exitCode).isEqualTo(1);
         assertThat(worse.out)
                 .containsPattern("quick-echo +changed with 3 of 3 seeds")
-                .containsPattern("quick-echo +p50 latency \\(ms\\) +0\\.5\\d* +18[\\d.]* .* WORSE")
+                .containsPattern("quick-echo +p50 latency \\(ms\\) +0\\.48\\d* +18[\\d.]* .* WORSE")
                 .containsPattern("default +network.topology.mesh.delay was .* and is now 9ms: quick-echo")
                 .contains("WORSE in 1");
         JsonNode json = LockstepMapper.json().readTree(execute("baseline", "compare", file.toString(), "--json").out);

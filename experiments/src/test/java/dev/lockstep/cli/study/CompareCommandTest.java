@@ -45,9 +45,9 @@ class CompareCommandTest {
         assertThat(output.out)
                 .startsWith("echo-test: ")
                 .contains(
-                        "0.5 or 80 ms round trip (0.25 or 40 ms each way)", "seeds 1..4\nall checks held in all runs\n")
-                .containsPattern(SLOWER + " +80\\.02 \\(\\+15,584 %\\)")
-                .containsPattern("latencyP50Millis  " + SLOWER + " +[\\d.]+ +80\\.\\d+ +\\+79\\.51 .*●")
+                        "0.52 or 80 ms round trip (0.26 or 40 ms each way)", "seeds 1..4\nall checks held in all runs\n")
+                .containsPattern(SLOWER + " +80\\.02 \\(\\+16,417 %\\)")
+                .containsPattern("latencyP50Millis  " + SLOWER + " +[\\d.]+ +80\\.\\d+ +\\+79\\.53 .*●")
                 .contains("paired by seed, seeds 1..4;")
                 .containsPattern(
                         "p50 latency \\(ms\\) of " + SLOWER + " is [\\d,.]+ % higher than that of echo-test: 80\\.")

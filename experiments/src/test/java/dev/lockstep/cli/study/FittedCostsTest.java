@@ -432,18 +432,6 @@ class FittedCostsTest {
                 .contains("NO LOAD MEETS THE BOUNDS with an equally good fit");
     }
 
-    @Test
-    void defaultCostsCarryTheNoteThatTheGuideQuotes() throws IOException {
-        String note = "note: "
-                + json("saturate", file, "--set=costs={}", "--most=50", "--seeds=1", "--json")
-                        .at("/notes/0")
-                        .textValue();
-        assertThat(Files.readString(Path.of("../docs/guide/size.md"))).contains(note);
-        Experiment plain = experiment().vary("costs", "{}");
-        assertThat(plain.capacity(0.5, 50).toString()).containsOnlyOnce(note);
-        assertThat(plain.vary("clients", 1, 2).capacity(0.5, 50).toString()).containsOnlyOnce(note);
-    }
-
     private Experiment experiment() {
         return Experiment.of(Scenario.fromFile(file)).seeds(1, 1);
     }

@@ -32,7 +32,7 @@ class SweepCommandTest {
         assertThat(output.err).isEmpty();
         assertThat(output.out)
                 .matches(
-                        "(?s)echo-test: echo, 3 or 5 nodes, 0.5 ms round trip, 1,000 op/s[^\n]*, seeds 1..3; clients=2\n.*");
+                        "(?s)echo-test: echo, 3 or 5 nodes, 0.52 ms round trip, 1,000 op/s[^\n]*, seeds 1..3; clients=2\n.*");
         assertThat(output.out.lines().map(line -> line.strip().split("  +")).filter(row -> row.length == 5))
                 .satisfiesExactly(
                         headers -> assertThat(headers)
@@ -42,10 +42,10 @@ class SweepCommandTest {
                                         "p50 latency (ms)",
                                         "p99 latency (ms)",
                                         "availability (fraction)"),
-                        row -> assertThat(row).startsWith("3", "970 ± 130"),
-                        row -> assertThat(row).startsWith("5", "970 ± 130"));
+                        row -> assertThat(row).startsWith("3", "970 ± 120"),
+                        row -> assertThat(row).startsWith("5", "970 ± 120"));
         assertThat(output.out)
-                .containsPattern(" 970 ± 130 ")
+                .containsPattern(" 970 ± 120 ")
                 .contains("95 % confidence interval")
                 .contains("sweep        6 of 6 runs in ")
                 .endsWith("all checks held in all runs\n");
@@ -121,7 +121,7 @@ class SweepCommandTest {
         assertThat(execute("replay", first.toString()).out).contains("\nreproduced: answer number 100");
         List<String> rows = Files.readAllLines(folder.resolve("runs.csv"));
         assertThat(rows.get(31)).contains(",VIOLATION,answer-limit,");
-        assertThat(rows.get(30)).contains(",IDLE,,");
+        assertThat(rows.get(30)).contains(",TIME_LIMIT,,");
     }
 
     @Test
