@@ -91,7 +91,7 @@ class LabPageTest {
             look("reloaded", ".changed", "network.latency", PHONE);
 
             startAfresh();
-            assertThat(valueOf(latency)).isEqualTo("250us");
+            assertThat(valueOf(latency)).contains("shiftedLogNormal", "225us");
             assertThat(browser().complaints()).isEmpty();
         }
     }

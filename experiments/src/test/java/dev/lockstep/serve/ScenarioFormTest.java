@@ -69,6 +69,21 @@ class ScenarioFormTest {
     }
 
     @Test
+    void aVaryingLatencyIsOneFieldThatTakesItsOwnTextOrAConstant() {
+        String path = "network.topology.mesh.delay";
+        String shown = ScenarioForm.fields("raft-quorums", new FieldChoices(ScenarioSchema.create()))
+                .fields()
+                .get(path);
+
+        assertThat(shown).contains("225us");
+        for (String value : List.of(shown, "10ms")) {
+            assertThat(ScenarioForm.check(new ScenarioForm.RunRequest("raft-quorums", Map.of(path, value), null, null))
+                            .mistakes())
+                    .isEmpty();
+        }
+    }
+
+    @Test
     void aThirdPartyProtocolIsListedWithTheScenarioThatItsRecordedCommandRuns() {
         List<ScenarioForm.Choice> choices = ScenarioForm.scenarios(true);
         ScenarioForm.Checked checked =

@@ -42,6 +42,10 @@ final class FieldLabels {
                 .toList();
     }
 
+    static boolean isLeading(String path) {
+        return LEADING.containsKey(ShortFields.shortened(path));
+    }
+
     /** Returns a label such as "Elections: pre vote" for {@code options.elections.preVote}, whose group names the rest. */
     static Label of(String path) {
         String brief = ShortFields.shortened(path);

@@ -146,7 +146,8 @@ final class ScenarioForm {
     }
 
     private static void addFields(String path, JsonNode node, Map<String, String> fields) {
-        if (node.isObject() && !node.isEmpty()) {
+        // a leading field stays whole, so that a constant can replace its distribution
+        if (node.isObject() && !node.isEmpty() && !FieldLabels.isLeading(path)) {
             node.properties()
                     .forEach(field -> addFields(
                             path.isEmpty() ? field.getKey() : path + "." + field.getKey(), field.getValue(), fields));
