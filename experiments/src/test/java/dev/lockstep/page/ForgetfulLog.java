@@ -76,6 +76,7 @@ public final class ForgetfulLog extends ReplicationProtocol<ForgetfulLog.Options
             protocol: forgetful
             nodes: 3
             clients: 1
+            network: {latency: 250us}
             options: {ballast: %s}
             workload:
               script:

@@ -45,7 +45,8 @@ class CompareCommandTest {
         assertThat(output.out)
                 .startsWith("echo-test: ")
                 .contains(
-                        "0.52 or 80 ms round trip (0.26 or 40 ms each way)", "seeds 1..4\nall checks held in all runs\n")
+                        "0.52 or 80 ms round trip (0.26 or 40 ms each way)",
+                        "seeds 1..4\nall checks held in all runs\n")
                 .containsPattern(SLOWER + " +80\\.02 \\(\\+16,417 %\\)")
                 .containsPattern("latencyP50Millis  " + SLOWER + " +[\\d.]+ +80\\.\\d+ +\\+79\\.53 .*●")
                 .contains("paired by seed, seeds 1..4;")
