@@ -6,12 +6,14 @@ import com.sun.management.ThreadMXBean;
 import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.host.DropReason;
 import dev.lockstep.host.Transmission;
+import dev.lockstep.node.CongestionControl;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.random.Mix;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -32,6 +34,8 @@ final class HotPathTest {
                 NetworkConfig.defaults()
                         .withTopology(Topology.regions("us-east-1", "eu-west-1"))
                         .withOrdering(ordering)
+                        // under this loss a window would limit the rate, and hold a growing backlog
+                        .withCongestionControl(CongestionControl.NONE)
                         .withLoss(0.01)
                         .withBurstLoss(BurstLoss.defaults())
                         .withCorruption(0.01)
@@ -44,6 +48,15 @@ final class HotPathTest {
         network.add(new LinkRule.Block(LinkSet.oneWay(5, List.of(0), List.of(1))));
         network.add(new LinkRule.Degradation(
                 LinkSet.oneWay(5, List.of(1), List.of(2)), 1, DurationDistribution.ZERO, 0.1, 0.1, 0.1, 0.1));
+        assertAllocatesNothing(network);
+    }
+
+    @Test
+    void aTransmissionOverTheDefaultNetworkAllocatesNothing() {
+        assertAllocatesNothing(new ModeledNetwork(NetworkConfig.defaults(), new Cluster(5, 0), 1));
+    }
+
+    private static void assertAllocatesNothing(ModeledNetwork network) {
         Reused message = new Reused();
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         send(network, message, 0);
