@@ -46,7 +46,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class UtilizationQueryTest {
     private static final String JOBS =
             "protocol: one-job\nnodes: 3\nclients: 0\ndisk: {fsync: 1500ms, writeByteNanos: 0}\n"
-                    + "network: {bandwidth: {rate: 8kbps, header: 0B}, topology: {mesh: {delay: 100ms}}}\n";
+                    + "network: {bandwidth: {rate: 8kbps, header: 0B}, latency: 100ms, congestionControl: NONE}\n";
 
     private final ClassLoader original = Thread.currentThread().getContextClassLoader();
 
@@ -55,7 +55,8 @@ class UtilizationQueryTest {
         public enum Job implements Timer {
             COMPUTE,
             SYNC,
-            SEND
+            SEND,
+            STREAM
         }
 
         public record Options(Job job, Duration at, Duration finalPhase) {}
@@ -105,6 +106,7 @@ class UtilizationQueryTest {
                     switch (options.job) {
                         case COMPUTE -> context.charge(CpuWork.NANOSECOND, 1_500_000_000);
                         case SEND -> context.send(2, new Data(1500));
+                        case STREAM -> IntStream.range(0, 150).forEach(piece -> context.send(2, new Data(10)));
                         case SYNC -> {
                             context.storage().append("entry", 700);
                             context.storage().sync(new Data(0));
@@ -129,6 +131,7 @@ class UtilizationQueryTest {
         Thread.currentThread().setContextClassLoader(original);
     }
 
+    /** A receiver counts a message once its last byte is sent, which for {@code SEND} is in the third second. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             job: COMPUTE | ''                                                | cpuMaxShare         | 0 | .2 1 .3 0
@@ -144,7 +147,9 @@ class UtilizationQueryTest {
             at: 1s       | ''                                                | diskBytes           | 0 | 0 700 0 0
             at: 4s       | ''                                                | diskBytes           | 0 | 0 0 0 700
             job: SEND    | ''                                                | networkCardMaxShare | 0 | .2 1 .3 0
-            job: SEND    | ''                                                | networkCardMaxShare | 2 | .1 1 1 .9
+            job: STREAM  | ''                                                | networkCardMaxShare | 0 | .2 1 .3 0
+            job: STREAM  | ''                                                | networkCardMaxShare | 2 | .1 1 1 .9
+            job: SEND    | ''                                                | networkCardMaxShare | 2 | 0 0 1 1
             """)
     void workCountsWhileItTakesPlace(String options, String fault, String name, int node, String expected) {
         Scenario scenario =

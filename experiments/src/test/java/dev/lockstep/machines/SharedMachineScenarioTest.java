@@ -90,7 +90,7 @@ class SharedMachineScenarioTest {
     @Tag("ci")
     void aBoundThatIsMissedOnASaturatedMachineIsUndecided(String resource, String load) {
         for (String check : List.of("recovery=2s", "watchdog=2s", "liveness={from: 2s, within: 2s}")) {
-            RunResult result = Runner.run(scenario(load + "; checks." + check), 1);
+            RunResult result = Runner.run(scenario(load + "; checks." + check), 2);
 
             assertPassedExcept(result, "linearizability", "progress", "recovery", "liveness");
             assertThat(result.undecided().toString()).as(check).contains("the " + resource + " of machine");
