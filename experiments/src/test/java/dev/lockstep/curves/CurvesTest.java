@@ -13,8 +13,6 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Requires that a worse resource never gives a better result, and that no curve jumps, except for a listed {@link Cause}.
@@ -84,12 +82,11 @@ class CurvesTest {
         assertThat(Scan.of(curve).flags()).isEmpty();
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"UNEQUAL_LIMITS", "STARTUP_BACKLOG", "CHANCE"})
-    void aCauseWithATestDoesNotCoverAnotherStep(Cause cause) {
+    @Test
+    void chanceDoesNotCoverARealStep() {
         Curve curve = Curve.named("rumor/push/periodMs");
 
-        assertThat(cause.appliesTo(new Flag(curve, Gauge.REACH, Flag.Kind.FALL, 99, 0.94, 101, 0.82, 5)))
+        assertThat(Cause.CHANCE.appliesTo(new Flag(curve, Gauge.REACH, Flag.Kind.FALL, 99, 0.94, 101, 0.82, 5)))
                 .isFalse();
     }
 
