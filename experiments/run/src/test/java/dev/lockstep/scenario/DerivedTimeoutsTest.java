@@ -33,6 +33,10 @@ class DerivedTimeoutsTest {
                 "pbft, network: {roundTrip: 600ms}, options: {viewChangeTimeout: 1s} | viewChangeTimeout | 1000",
                 "pbft, options: {viewChangeTimeout: 200ms} | clients.retryTimeout | 200",
                 "pbft, options: {viewChangeTimeout: 20s} | clients.retryTimeout | 1000",
+                "gossip | answerTimeout | 1000",
+                "gossip, network: {roundTrip: 600ms} | answerTimeout | 1800",
+                "gossip, network: {roundTrip: 600ms}, options: {answerTimeout: 1s} | answerTimeout | 1000",
+                "anti-entropy, network: {roundTrip: 600ms} | answerTimeout | 5000",
                 "broadcast | graftTimeout | 500",
                 "broadcast, nodes: 32, network: {roundTrip: 200ms} | graftTimeout | 1000"
             })
@@ -43,6 +47,15 @@ class DerivedTimeoutsTest {
                 .containsEntry(option, Duration.ofMillis(millis));
         assertThat(Scenario.fromYaml(scenario.toYaml()).deployment().options())
                 .isEqualTo(scenario.deployment().options());
+    }
+
+    @Test
+    void gossipAbandonsNoWriteOnASatelliteLink() {
+        RunResult result = run("protocol: gossip, clients: 1, network: {roundTrip: 600ms}, "
+                + "workload: {rate: 200, readShare: 0, valueSize: 200B}, duration: 10s");
+
+        assertThat(result.operations().succeeded()).isGreaterThan(1000);
+        assertThat(result.operations().abandoned()).isZero();
     }
 
     @Test

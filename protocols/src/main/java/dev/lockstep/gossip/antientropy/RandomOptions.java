@@ -1,5 +1,6 @@
 package dev.lockstep.gossip.antientropy;
 
+import dev.lockstep.node.AutomaticFields;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.KeyedDraw;
 import java.time.Duration;
@@ -25,7 +26,8 @@ final class RandomOptions {
                 draw.rarely("certificates") ? certificates(period, cluster, draw) : base.certificates(),
                 draw.mostly("client timeout", base.answerTimeout(), List.of(period.dividedBy(2))),
                 draw.rarely("seeding") ? seeding(draw) : base.seeding(),
-                draw.mostly("persistence", base.persistence(), List.of(AntiEntropyOptions.Persistence.MEMORY)));
+                draw.mostly("persistence", base.persistence(), List.of(AntiEntropyOptions.Persistence.MEMORY)),
+                AutomaticFields.NONE);
     }
 
     private static Certificates certificates(Duration period, Cluster cluster, KeyedDraw draw) {
