@@ -17,7 +17,7 @@ class TimeoutsTest {
             1ms   | {}                                                     | [1s] [1s] [1s]
             250ms | {}                                                     | [4s] [4s] [4s]
             250ms | {persistence: BLOCKING}                                | [4s] [4s] [4s]
-            250ms | {electionTimeoutMin: 2s, electionTimeoutMax: 4s}       | [2s] [4s] [1s]
+            250ms | {electionTimeoutMin: 2s, electionTimeoutMax: 4s}       | [2s] [4s] [1.5s]
             1ms   | {electionTimeoutMin: 200ms, electionTimeoutMax: 900ms} | [200ms, 900ms] [1s] [1s]
             """)
     void allColumnsHaveTheSameTimeoutUnlessTheUserSetsOne(String delay, String ofRaft, String expected) {

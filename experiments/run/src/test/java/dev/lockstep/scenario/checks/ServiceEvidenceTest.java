@@ -118,7 +118,8 @@ class ServiceEvidenceTest {
     @Test
     void gossipWhoseRoundTripExceedsItsTimeoutIsUndecided() {
         assertUndecided(
-                "protocol=gossip; network.topology.mesh.delay=600ms; workload.openLoop.rate=5; duration=40s",
+                "protocol=gossip; options.answerTimeout=1s; network.topology.mesh.delay=600ms; "
+                        + "workload.openLoop.rate=5; duration=40s",
                 "answerTimeout is shorter");
     }
 
