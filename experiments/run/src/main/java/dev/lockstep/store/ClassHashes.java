@@ -115,6 +115,11 @@ public final class ClassHashes {
                 .toList();
     }
 
+    /** Returns whether an upgrade alone can cause a change: Lockstep's Commons Lang and Commons Text hide those of a plug-in. */
+    static boolean mayComeFromLockstep(String change) {
+        return change.startsWith("org.apache.commons ");
+    }
+
     private static String hashOf(Path location) {
         SortedMap<String, Long> checksums = new TreeMap<>();
         try {
