@@ -194,4 +194,10 @@ public record Trace(
     TraceLines lines() {
         return TraceFile.parse(new NamedText(SOURCE, csv));
     }
+
+    /** Returns the time of the first row from the start of the workload. */
+    @Internal
+    public long firstRowNanos() {
+        return rows().get(0).atNanos();
+    }
 }

@@ -7,7 +7,11 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.workload.KeyChoice;
+import dev.lockstep.workload.OperationMix;
 import dev.lockstep.workload.Routing;
+import dev.lockstep.workload.Trace;
+import java.time.Duration;
+import java.util.regex.Pattern;
 
 /**
  * Fills in what a field that a stored scenario omits meant in the revision that stored it. Without this, the field takes
@@ -19,6 +23,12 @@ public final class OmittedFields {
     private static final String ROUTING = "routing";
     private static final String CONGESTION_CONTROL = "congestionControl";
     private static final String MAX_WINDOW = "maxWindow";
+    private static final String CSV = "csv";
+    private static final int LAST_WITH_TRACES_FROM_ZERO = 10;
+    private static final Pattern TIME_COLUMN = Pattern.compile("(?i)(?<![a-z_])(timestamp|datetime|time)");
+
+    /** The header is among the first lines, but a title above it may have the same words. */
+    private static final int MAX_TIME_WORDS = 5;
 
     private OmittedFields() {}
 
@@ -32,6 +42,9 @@ public final class OmittedFields {
         }
         if (scenario.path("network") instanceof ObjectNode network && !network.has(MAX_WINDOW)) {
             stateWindow(network);
+        }
+        if (revision <= LAST_WITH_TRACES_FROM_ZERO) {
+            scenario.path("workload").findParents(CSV).forEach(trace -> countFromZero((ObjectNode) trace));
         }
     }
 
@@ -49,6 +62,30 @@ public final class OmittedFields {
             network.put(CONGESTION_CONTROL, none);
         } else {
             network.put(MAX_WINDOW, "1GiB");
+        }
+    }
+
+    /** Plain numbers in any time column counted from the start of the workload, which only the name {@code at} states. */
+    private static void countFromZero(ObjectNode trace) {
+        String csv = trace.path(CSV).asText();
+        if (csv.contains("\n") && firstNanos(csv) == 0) {
+            TIME_COLUMN
+                    .matcher(csv)
+                    .results()
+                    .limit(MAX_TIME_WORDS)
+                    .map(word -> csv.substring(0, word.start()) + "at" + csv.substring(word.end()))
+                    .filter(renamed -> firstNanos(renamed) > 0)
+                    .findFirst()
+                    .ifPresent(renamed -> trace.put(CSV, renamed));
+        }
+    }
+
+    /** Returns the time of the first row, or -1 if the trace is invalid. */
+    private static long firstNanos(String csv) {
+        try {
+            return new Trace(csv, Duration.ZERO, null, OperationMix.defaults()).firstRowNanos();
+        } catch (IllegalArgumentException invalid) {
+            return -1;
         }
     }
 

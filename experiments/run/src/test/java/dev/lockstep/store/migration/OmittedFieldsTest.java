@@ -3,6 +3,7 @@ package dev.lockstep.store.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.network.NetworkConfig;
 import dev.lockstep.node.CongestionControl;
@@ -49,5 +50,23 @@ class OmittedFieldsTest {
     private static NetworkConfig opened(JsonNode stored, int revision) {
         OmittedFields.fillInResolved(stored, revision);
         return ScenarioTree.ofStored(stored).bind().network();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiterString = ">>", textBlock = """
+            10 >> time_s,key|30,a|31,b|                 >> at_s,key|30,a|31,b|
+            10 >> Time of requests|Time (ms);Key|30;a|  >> Time of requests|at (ms);Key|30;a|
+            10 >> time,key|0,a|1,b|                     >> time,key|0,a|1,b|
+            10 >> timestamp,key|1700158623,a|           >> timestamp,key|1700158623,a|
+            10 >> op_time,key|500,a|                    >> op_time,key|500,a|
+            11 >> time_s,key|30,a|31,b|                 >> time_s,key|30,a|31,b|
+            """)
+    void theRequestsOfAStoredTraceKeepTheirTimes(int revision, String stored, String read) {
+        ObjectNode scenario = JsonNodeFactory.instance.objectNode();
+        ObjectNode trace = scenario.putObject("workload").putObject("trace").put("csv", stored.replace('|', '\n'));
+
+        OmittedFields.fillInResolved(scenario, revision);
+
+        assertThat(trace.path("csv").asText()).isEqualTo(read.replace('|', '\n'));
     }
 }
