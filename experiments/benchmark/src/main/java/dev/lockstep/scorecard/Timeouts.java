@@ -1,6 +1,6 @@
 package dev.lockstep.scorecard;
 
-import com.google.common.collect.Comparators;
+import dev.lockstep.data.Comparators;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.UnsetFields;
 import dev.lockstep.node.Internal;
