@@ -162,6 +162,7 @@ class CanaryMatrixTest {
         if (entry == EntryPoint.WHOLE_SERVER) {
             return subject.with("duration=35s"); // its progress limit is ten client timeouts
         }
-        return entry.isRealTime() ? subject.with("duration=7s", "options.lateMillis=700") : subject;
+        // on real threads, only the cost model can rule out overload, so it must sustain the spike without batching
+        return entry.isRealTime() ? subject.with("duration=7s", "options.lateMillis=700", "disk.fsync=100us") : subject;
     }
 }
