@@ -16,6 +16,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnJre;
+import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -132,6 +134,7 @@ class StoredClassesTest {
     }
 
     @Test
+    @EnabledOnJre(value = JRE.JAVA_17, disabledReason = "the capsule was written on JDK 17")
     void aReleasedLostWriteOfAnotherCheckoutIsReproducedByLinearizability() throws IOException {
         Project.compileServer(project.path(""), source -> source);
         Path file = project.path(CAPSULE);
