@@ -27,6 +27,9 @@ import java.util.function.Supplier;
  * Byzantine clients are exempt. A violation is detected at the first event after the bound, or at the end of the run.
  * The check is undecided if no such operation succeeded or reached its deadline, except in an idle group while other
  * groups were served.
+ *
+ * <p>It is also undecided if the run ends while a backlog drains, or while an operation has used over half of its time, because that
+ * one might never succeed. With a bound of 5 s, a wait of 3 s is undecided, and one of 2 s is not.
  */
 public final class Recovery implements Invariant {
 

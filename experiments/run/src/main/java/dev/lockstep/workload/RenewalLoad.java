@@ -109,6 +109,7 @@ final class RenewalLoad implements ClientLoad {
             }
         }
 
+        /** While the load waits for the cluster, a holder skips whole periods, so that a slow start-up expires no lease. */
         void attempt(Host host) {
             attemptedNanos = host.nowNanos();
             if (!invoker.isUp(host, client)

@@ -32,6 +32,8 @@ import java.util.List;
  *
  * <p>The faults heal where the original run ends. Those that the protocol claims to tolerate stay while it owes service in spite of them:
  * restarting a crashed leader would hide a failover that never happens.
+ *
+ * <p>Only the waits and requests that began in the original run count, so that later successes cannot dilute its misses.
  */
 final class StallRepeat {
 
