@@ -38,6 +38,9 @@ import java.util.function.Supplier;
  * }
  * }</pre>
  *
+ * <p>To compare the run with virtual time, simulate {@code result.cryptography().comparable(scenario)}. Thresholds need
+ * {@code MetricRegistry.ofReal(scenario)} and {@code result.asRunResult()}.
+ *
  * <p>For benchmarks, prefer {@code Experiment.runOnThreads}: it also warms up the JVM, runs alone, and compares with a simulation.
  */
 public final class RealRun {

@@ -11,7 +11,9 @@
  * <p>{@link dev.lockstep.scenario.Runner} simulates a scenario in virtual time, and
  * {@link dev.lockstep.scenario.RealRun} executes it on real threads. {@link dev.lockstep.scenario.Checks} selects what
  * a run verifies, and {@link dev.lockstep.scenario.RunResult} contains the verdicts and metrics. The implementation is
- * in the subpackages, which are internal.
+ * in the subpackages, which are internal. Each may use only those after it: {@code engine}, {@code results},
+ * {@code checks}, {@code liveness}, {@code real}, {@code notes}, {@code progress}, {@code settings}, {@code defaults},
+ * {@code syntax} and {@code faults}.
  *
  * <p>Its public types are for users.
  */
