@@ -50,7 +50,7 @@ record LeaderLoad(
     /** A resource that can saturate. */
     enum Resource {
         CPU,
-        CARD,
+        NIC,
         DISK,
         WINDOW
     }
@@ -149,7 +149,7 @@ record LeaderLoad(
         if (longest == cpuNanos) {
             return Resource.CPU;
         } else if (longest == nicNanos) {
-            return Resource.CARD;
+            return Resource.NIC;
         }
         return longest == diskNanos ? Resource.DISK : Resource.WINDOW;
     }

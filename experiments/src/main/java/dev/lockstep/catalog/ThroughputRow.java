@@ -9,7 +9,7 @@ import dev.lockstep.scenario.TrafficByKind;
  * @param valueBytes the size of the written values
  * @param servers the cluster size
  * @param clients the number of clients
- * @param binds the leader's bottleneck: CPU, CARD (the NIC), DISK or WINDOW
+ * @param binds the leader's bottleneck: CPU, NIC, DISK or WINDOW
  * @param limitPerSecond the throughput at saturation, from {@link LeaderLoad#limitPerSecond}
  * @param boundPerSecond the upper bound for this number of clients, from {@link LeaderLoad#boundPerSecond}
  * @param measuredPerSecond the simulated throughput

@@ -33,9 +33,9 @@ class RaftThroughputTest {
         "100, 3, 64, CPU",
         "100, 4, 64, CPU",
         "100, 9, 64, CPU",
-        "4000, 3, 64, CARD",
-        "4000, 6, 64, CARD",
-        "4000, 9, 64, CARD"
+        "4000, 3, 64, NIC",
+        "4000, 6, 64, NIC",
+        "4000, 9, 64, NIC"
     })
     void throughputSaturatesWhereTheClosedFormSays(int valueBytes, int servers, int clients, String binds) {
         ThroughputRow row = row(BASE, new ByteSize(valueBytes), servers, clients);

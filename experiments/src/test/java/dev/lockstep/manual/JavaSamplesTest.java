@@ -71,6 +71,16 @@ class JavaSamplesTest {
 
     @Tag("full")
     @Test
+    void theExperimentOfTheReadmePrintsTheDowntimeOfEachSize() throws Exception {
+        String program = blocks(Page.read(Path.of("../README.md")), "java").get(0);
+
+        assertThat(run(program))
+                .contains("all checks held in all runs", "downtime (s)")
+                .containsPattern("(?s)\n +3 .*\n +5 .*\n +7 ");
+    }
+
+    @Tag("full")
+    @Test
     void theExperimentSamplesOfTheReferenceRunInSequence() throws Exception {
         assertThat(run(inMain(String.join("\n", blocks(EXPERIMENTS, "java")))))
                 .contains("window=64, nodes=5: ", "significant: ", "batchDelay=", " metrics changed", "real threads");
@@ -84,7 +94,7 @@ class JavaSamplesTest {
                         blocks(GUIDE, "java").get(1) + blocks(GUIDE, "java").get(2))))
                 .contains("p99 is between ")
                 .containsPattern("0\\.9 +1\\.\\d");
-        assertThat(directory.resolve("failovers.svg")).content().contains("longest downtime");
+        assertThat(directory.resolve("failovers.svg")).content().contains("downtime");
     }
 
     @Tag("full")

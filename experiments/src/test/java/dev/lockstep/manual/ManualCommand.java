@@ -1,5 +1,6 @@
 package dev.lockstep.manual;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -14,7 +15,14 @@ import java.util.regex.Pattern;
  */
 public record ManualCommand(String page, String text, List<String> sample) {
 
-    private static final String PROGRAM = "./lockstep ";
+    private static final Pattern IN_CHECKOUT = Pattern.compile("\\./lockstep (.*)");
+
+    /** The README also has commands for a project. Those of the guide run in real projects, by {@code .ci/guide}. */
+    private static final Pattern IN_README =
+            Pattern.compile("(?:(?:\\./)?lockstep (?!init )|mvn -q compile exec:java \"-Dexec\\.args=)([^\"]*)\"?");
+
+    private static final Pattern COMMAND = Pattern.compile("^((\\./)?lockstep|mvn) ");
+
     /** A word of a shell: pieces in quotes or without. */
     private static final Pattern WORD = Pattern.compile("(?:'[^']*'|\"(?:\\\\.|[^\"])*\"|[^\\s'\"])+");
 
@@ -24,10 +32,12 @@ public record ManualCommand(String page, String text, List<String> sample) {
     static List<ManualCommand> of(Page page) {
         List<ManualCommand> commands = new ArrayList<>();
         List<Page.Block> blocks = page.blocks();
+        Pattern form = page.file().equals(Path.of("../README.md")) ? IN_README : IN_CHECKOUT;
         for (int i = 0; i < blocks.size(); i++) {
             List<String> lines = blocks.get(i).lines().stream()
-                    .filter(line -> line.startsWith(PROGRAM))
-                    .map(line -> line.substring(PROGRAM.length()))
+                    .map(form::matcher)
+                    .filter(Matcher::matches)
+                    .map(command -> command.group(1))
                     .toList();
             for (int line = 0; line < lines.size(); line++) {
                 boolean isLast = line == lines.size() - 1;
@@ -43,8 +53,7 @@ public record ManualCommand(String page, String text, List<String> sample) {
             return List.of();
         }
         Page.Block next = blocks.get(block + 1);
-        boolean isOutput = next.language().isEmpty()
-                && next.lines().stream().noneMatch(line -> line.startsWith(PROGRAM) || line.startsWith("mvn "));
+        boolean isOutput = next.language().isEmpty() && next.lines().stream().noneMatch(COMMAND.asPredicate());
         return isOutput ? next.lines() : List.of();
     }
 

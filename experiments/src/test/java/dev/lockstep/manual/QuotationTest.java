@@ -2,9 +2,11 @@ package dev.lockstep.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Iterables;
 import dev.lockstep.results.Wrapping;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,15 +58,16 @@ class QuotationTest {
     @ParameterizedTest
     @MethodSource("textBlocks")
     void theReadmeQuotesTheGuidesSampleOfTheSameCommand(int block) {
-        String command = text(README.get(block - 1)).replace("./lockstep", "lockstep");
+        String command = README.get(block - 1).lines().get(0).replace("./lockstep", "lockstep");
         List<String> guide = Page.all().stream()
                 .filter(page -> page.file().startsWith("../docs/guide"))
                 .flatMap(page -> page.blocks().stream())
                 .map(other -> text(other))
                 .toList();
+        int same = Iterables.indexOf(guide, other -> other.matches(Pattern.quote(command) + "( --report \\S+)?"));
 
-        assertThat(guide).contains(command);
-        assertThat(Quotation.mismatch(text(README.get(block)), guide.get(guide.indexOf(command) + 1)))
+        assertThat(same).as("the block of the guide with %s", command).isNotNegative();
+        assertThat(Quotation.mismatch(text(README.get(block)), guide.get(same + 1)))
                 .isEmpty();
     }
 
