@@ -61,20 +61,4 @@
       <artifactId>picocli</artifactId>
     </dependency>
   </dependencies>
-
-  <build>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-      </resource>
-      <resource>
-        <!-- 'lockstep help TOPIC' quotes these pages. -->
-        <directory>../../docs/reference</directory>
-        <targetPath>dev/lockstep/cli/reference</targetPath>
-        <includes>
-          <include>*.md</include>
-        </includes>
-      </resource>
-    </resources>
-  </build>
 </project>

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.fault.Fault;
-import dev.lockstep.fault.FaultType;
 import dev.lockstep.fault.Faults;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,7 +14,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ManualLinksTest {
@@ -113,12 +111,6 @@ class ManualLinksTest {
         write(root.resolve("docs/page.md"), "[a](../%s) [b](../%s)".formatted(included, omitted));
 
         assertThat(ZipLinks.dead(root)).containsExactly("docs/page.md: ../" + omitted);
-    }
-
-    @ParameterizedTest
-    @EnumSource(FaultType.class)
-    void theTableOfFaultsHasARowForEachKind(FaultType type) {
-        assertThat(ROOT.resolve("docs/reference/faults.md")).content(UTF_8).contains("\n| `" + type.key() + ": {");
     }
 
     @Test

@@ -3,17 +3,9 @@ package dev.lockstep.manual;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.byzantine.Behaviours;
-import dev.lockstep.gossip.antientropy.AntiEntropyOptions;
-import dev.lockstep.gossip.broadcast.BroadcastOptions;
-import dev.lockstep.gossip.gossipsub.GossipsubOptions;
-import dev.lockstep.gossip.rumor.RumorOptions;
-import dev.lockstep.gossip.swim.SwimOptions;
-import dev.lockstep.node.AutomaticFields;
-import dev.lockstep.pbft.PbftOptions;
 import dev.lockstep.pbft.PbftProtocol;
 import dev.lockstep.protocol.ByzantineBehaviour;
 import dev.lockstep.protocol.Protocol;
-import dev.lockstep.raft.RaftOptions;
 import java.lang.reflect.Modifier;
 import java.nio.file.Path;
 import java.util.List;
@@ -51,29 +43,6 @@ class ReferencePagesTest {
         assertThat(namesInTables("pbft.md"))
                 .containsAll(new PbftProtocol()
                         .behaviours().stream().map(ByzantineBehaviour::name).toList());
-    }
-
-    @Test
-    void everyProtocolOptionIsInATable() {
-        assertThat(namesInTables("raft.md")).containsAll(fields(RaftOptions.class));
-        assertThat(namesInTables("pbft.md")).containsAll(fields(PbftOptions.class));
-        assertThat(namesInTables("gossip.md"))
-                .containsAll(fields(RumorOptions.class))
-                .containsAll(fields(AntiEntropyOptions.class))
-                .containsAll(fields(SwimOptions.class))
-                .containsAll(fields(BroadcastOptions.class))
-                .containsAll(fields(GossipsubOptions.class));
-    }
-
-    /** Component names of a record and of the records nested in it. */
-    private static List<String> fields(Class<?> type) {
-        if (!type.isRecord()) {
-            return List.of();
-        }
-        return Stream.of(type.getRecordComponents())
-                .filter(field -> field.getType() != AutomaticFields.class)
-                .flatMap(field -> Stream.concat(Stream.of(field.getName()), fields(field.getType()).stream()))
-                .toList();
     }
 
     private static List<String> namesInTables(String file) {

@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.toList;
 
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.report.MetricReference.Scope;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -24,16 +25,17 @@ final class MetricTables {
     private MetricTables() {}
 
     /** Returns a Markdown section for each scope, and one for the phases. Protocols with equal metrics share a section. */
-    static String of(MetricReference reference) {
-        StringBuilder page = new StringBuilder();
+    static List<String> of(MetricReference reference) {
+        List<String> sections = new ArrayList<>();
         group(reference.scopes(), scope -> withoutPhases(scope.metrics()))
-                .forEach((metrics, scopes) -> page.append(section(title(scopes), metrics)));
+                .forEach((metrics, scopes) -> sections.add(section(title(scopes), metrics)));
         List<Metric> phases = reference.scopes().stream()
                 .flatMap(scope -> scope.metrics().stream())
                 .filter(MetricTables::isOfPhase)
                 .distinct()
                 .toList();
-        return page + section("Phases of an operation", phases);
+        sections.add(section("Phases of an operation", phases));
+        return sections;
     }
 
     private static List<Metric> withoutPhases(List<Metric> metrics) {

@@ -1,37 +1,40 @@
 package dev.lockstep.report;
 
+import static dev.lockstep.manual.GeneratedFile.assertPageIsCurrent;
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.partitioningBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.store.CommandForm;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class MetricsPageTest {
 
-    private static final Path PAGE = Path.of("../docs/reference/metrics.md");
-    private static final String MARKER = "<!-- Generated from the registry by MetricsPageTest. -->\n";
-
     @Test
-    void theReferencePageMatchesTheRegistry() throws IOException {
-        String page = Files.readString(PAGE);
-        String expected = page.substring(0, page.indexOf(MARKER)) + MARKER + MetricTables.of(builtIn());
-        Path current = Files.writeString(Path.of("target/metrics.md"), expected);
+    void theReferencePagesMatchTheRegistry() {
+        Map<Boolean, String> sections = MetricTables.of(builtIn()).stream()
+                .collect(partitioningBy(section -> section.startsWith("\n## Real threads"), joining()));
 
-        assertThat(page)
-                .withFailMessage(
-                        "docs/reference/metrics.md is out of date: replace it with %s", current.toAbsolutePath())
-                .isEqualTo(expected);
+        assertPageIsCurrent(
+                "metric-list",
+                "List of metrics",
+                "[Metrics](metrics.md) explains the names. Runs in real time have [further metrics](real-metric-list.md).\n"
+                        + sections.get(false));
+        assertPageIsCurrent(
+                "real-metric-list",
+                "Metrics of real runs",
+                "A run in [real time](real-threads.md) has these in addition to the [common metrics](metric-list.md).\n"
+                        + sections.get(true));
     }
 
     @Test
-    void thePageHasEveryNameAndAlias() throws IOException {
-        assertThat(Files.readString(PAGE))
+    void thePagesHaveEveryNameAndAlias() {
+        assertThat(String.join("", MetricTables.of(builtIn())))
                 .contains(builtInMetrics()
                         .flatMap(metric -> Stream.concat(Stream.of(metric.name()), metric.aliases().stream()))
                         .map(name -> "`" + name + "`")

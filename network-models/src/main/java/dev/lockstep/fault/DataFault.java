@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 public sealed interface DataFault extends NodeFault permits DataFault.RestoreBackup, DataFault.CorruptDisk {
 
     /**
-     * A node is killed, and restarts with the data that it had synced at an earlier time.
+     * A node is killed, and restarts with the data that it had synced at an earlier time. Example:
+     * {@code restoreBackup: {node: 1, at: 20s, age: 5s}}.
      *
      * @param node the node whose disk is replaced
      * @param at the time of the replacement
@@ -83,7 +84,7 @@ public sealed interface DataFault extends NodeFault permits DataFault.RestoreBac
 
     /**
      * A synced log record or cell fails its checksum, and the node exits. The fault has no effect if there is no such
-     * data.
+     * data. Example: {@code corruptDisk: {node: 1, at: 20s, recovery: TRUNCATE}}.
      *
      * @param node the node whose data is corrupted
      * @param at the time at which the corruption is detected

@@ -52,9 +52,9 @@ public sealed interface Fault permits NodeFault, LinkFault, Trigger, Fault.Heal,
     }
 
     /**
-     * Ends all active faults: links recover, crashed nodes restart and clocks are corrected. Only
-     * {@link NodeFault.Byzantine} faults continue, because a Byzantine fault-tolerant system must make progress despite
-     * them.
+     * Ends all active faults: links recover, crashed nodes restart and clocks are corrected. Only Byzantine faults
+     * continue, because a Byzantine fault-tolerant system must make progress despite them. Example:
+     * {@code heal: {at: 90s}}.
      */
     record Heal(Duration at) implements Fault {
 
@@ -79,8 +79,9 @@ public sealed interface Fault permits NodeFault, LinkFault, Trigger, Fault.Heal,
     }
 
     /**
-     * A competing load uses the CPU and disk of several machines at once, so that each affected node is
-     * {@link NodeFault.Slow}.
+     * A competing load uses the CPU and disk of several machines at once, so that each affected node is {@code slow}.
+     * Work with zero cost is unaffected. Example:
+     * {@code overload: {count: 50, at: 20s, lasts: 10s, cpuFactor: 10, diskFactor: 1}}.
      *
      * @param at the start time
      * @param lasts the duration, or null to last until healed

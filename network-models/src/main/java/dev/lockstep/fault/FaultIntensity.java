@@ -14,7 +14,7 @@ import java.util.List;
  * are healed at {@code healAt}, so that the rest of the run can check liveness.
  *
  * @param from the earliest start time of a fault
- * @param healAt the time at which all faults are healed
+ * @param healAt the time at which all faults are healed. The rest of the run checks liveness
  * @param lasts the distribution of fault durations, truncated at {@code healAt}
  * @param crashes the number of crashes
  * @param maxDown the maximum number of nodes that are down at once; crashes that would exceed it are omitted

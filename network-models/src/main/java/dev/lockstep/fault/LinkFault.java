@@ -42,11 +42,12 @@ public sealed interface LinkFault extends Fault
     /**
      * A network partition. Two nodes can communicate if they share a group, or if either is in no group. Unlisted
      * nodes, typically clients, therefore stay connected to every node. Groups may overlap to form bridges and rings;
-     * {@link Partitions} provides the common shapes.
+     * {@link Partitions} provides the common shapes. Example:
+     * {@code partition: {at: 60s, lasts: 15s, groups: [[0, 1], [2, 3, 4]]}}.
      *
      * @param at the start time
      * @param lasts the duration, or null to last until healed
-     * @param groups at least one non-empty group; a single group cuts no link
+     * @param groups the lists of nodes: at least one, which is not empty. A single group cuts no link
      * @param transport the only transport that is affected, or null for both
      */
     record Partition(
@@ -114,7 +115,13 @@ public sealed interface LinkFault extends Fault
         }
     }
 
-    /** Partitions a node from all other replicas, in both directions. Clients can still reach it. */
+    /**
+     * Partitions a node from all other replicas, in both directions. Clients can still reach it. Example:
+     * {@code isolate: {node: leader, at: 60s, lasts: 15s}}.
+     *
+     * @param lasts the duration, or null to last until healed
+     * @param transport the only transport that is affected, or null for both
+     */
     record Isolate(
             NodeTarget node,
             Duration at,
@@ -154,7 +161,8 @@ public sealed interface LinkFault extends Fault
     }
 
     /**
-     * An asymmetric partition: messages are dropped in one direction and delivered in the other.
+     * An asymmetric partition: messages are dropped in one direction and delivered in the other. Example:
+     * {@code oneWay: {at: 60s, lasts: 15s, from: [0]}}.
      *
      * @param at the start time
      * @param lasts the duration, or null to last until healed
@@ -209,8 +217,8 @@ public sealed interface LinkFault extends Fault
     }
 
     /**
-     * Degrades links. The probabilities have the same meaning as in {@link dev.lockstep.network.NetworkConfig}, and
-     * apply in addition to those of the network.
+     * Adds delay, loss and other impairments to those of the network, or limits the bandwidth of links. Example:
+     * {@code degrade: {at: 5s, lasts: 1m, from: [0], delay: 290ms, loss: 0.02}}.
      *
      * @param at the start time
      * @param lasts the duration, or null to last until healed
@@ -339,8 +347,9 @@ public sealed interface LinkFault extends Fault
 
     /**
      * Drops messages of one type. An in-order link does not retransmit them, and delivers other messages as usual.
+     * Example: {@code dropMessages: {type: Vote, at: 5s, lasts: 2s, to: 0}}.
      *
-     * @param type the message type as shown in the traffic table; see {@link dev.lockstep.node.Message#kindName}
+     * @param type the {@linkplain dev.lockstep.node.Message#kindName name of the type} in a run's table of messages
      * @param at the start time
      * @param lasts the duration, or null to last until healed
      * @param from the senders; if empty, all nodes
@@ -426,9 +435,10 @@ public sealed interface LinkFault extends Fault
     }
 
     /**
-     * Delays messages of one type. On an in-order link, this also blocks later messages.
+     * Delays messages of one type. On an in-order link, this also blocks later messages. Example:
+     * {@code delayMessages: {type: Vote, at: 5s, lasts: 2s, delay: 300ms}}.
      *
-     * @param type the message type as shown in the traffic table; see {@link dev.lockstep.node.Message#kindName}
+     * @param type the {@linkplain dev.lockstep.node.Message#kindName name of the type} in a run's table of messages
      * @param at the start time
      * @param lasts the duration, or null to last until healed
      * @param from the senders; if empty, all nodes
@@ -518,8 +528,9 @@ public sealed interface LinkFault extends Fault
 
     /**
      * Splits nodes into two sides that change with each round of the protocol, and drops the messages between the sides
-     * (Bano et al., "Twins: BFT systems made robust", 2020). The sides depend on the seed of the run and on fields of the
-     * message such as {@code view}, {@code round} or {@code height}. An in-order link does not retransmit a dropped message.
+     * (Bano et al., "Twins: BFT systems made robust", 2020). The sides depend on the seed of the run and on fields of
+     * the message such as {@code view}, {@code round} or {@code height}. An in-order link does not retransmit a dropped
+     * message. Example: {@code roundPartitions: {at: 5s, lasts: 2s, nodes: [1, 2, 3]}}.
      *
      * @param at the start time
      * @param lasts the duration, or null to last until healed

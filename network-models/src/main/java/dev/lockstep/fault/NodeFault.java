@@ -44,7 +44,8 @@ public sealed interface NodeFault extends Fault
     }
 
     /**
-     * Crashes a node.
+     * Crashes a node: its machine goes silent and loses its memory. Example:
+     * {@code crash: {node: 1, at: 20s, restartAfter: 10s, disk: LOSE_UNSYNCED}}.
      *
      * @param node the node to crash
      * @param at the time of the crash
@@ -85,7 +86,8 @@ public sealed interface NodeFault extends Fault
 
     /**
      * Kills a node's process, as with SIGKILL. Its machine keeps running: all writes survive, the node's sockets are
-     * closed, and connections are refused until the restart. After a {@link Crash}, the machine is silent instead.
+     * closed, and connections are refused until the restart. Clients fail over at once. Example:
+     * {@code kill: {node: 1, at: 20s, restartAfter: 10s}}.
      *
      * @param node the node to kill
      * @param at the time of the signal
@@ -115,8 +117,9 @@ public sealed interface NodeFault extends Fault
     }
 
     /**
-     * Resets a node's TCP connections, so that reads and writes fail at both ends. In-order links lose the messages that
-     * await a retransmission. New connections are unaffected.
+     * Resets a node's TCP connections, so that reads and writes fail at both ends. In-order links lose the messages
+     * that await a retransmission. New connections are unaffected. Example:
+     * {@code resetConnection: {node: 1, at: 20s, peers: [2]}}.
      *
      * @param node the node whose connections are reset
      * @param at the time of the reset
@@ -157,7 +160,7 @@ public sealed interface NodeFault extends Fault
     /**
      * Stops a node gracefully, as on SIGTERM, and preserves its disk. If the protocol supports graceful shutdown, a
      * replica receives {@link dev.lockstep.protocol.Shutdown} and exits when it is ready. Any other node exits
-     * immediately.
+     * immediately. Example: {@code stop: {node: 1, at: 20s, restartAfter: 10s, timeout: 30s}}.
      *
      * @param node the node to stop
      * @param at the time of the signal
@@ -199,7 +202,10 @@ public sealed interface NodeFault extends Fault
         }
     }
 
-    /** Restarts a node that is down, ending all of its active crash faults early. */
+    /**
+     * Restarts a node that is down, ending all of its active crash faults early. Example:
+     * {@code restart: {node: 1, at: 30s}}.
+     */
     record Restart(NodeTarget node, Duration at) implements NodeFault {
 
         public Restart {
@@ -220,11 +226,12 @@ public sealed interface NodeFault extends Fault
     /**
      * Reboots a node from a read-only image, as a trusted watchdog such as a secure co-processor would. The node stops
      * immediately, its Byzantine faults end, and it restarts as a correct node. Its disk retains whatever the node
-     * wrote; repairing that state is the task of the protocol's proactive recovery.
+     * wrote; repairing that state is the task of the protocol's proactive recovery. Example:
+     * {@code reboot: {node: 0, at: 8s, takes: 200ms}}.
      *
      * @param node the node to reboot
      * @param at the time of the reboot
-     * @param takes how long the node is down
+     * @param takes how long the node is down; required
      */
     record Reboot(NodeTarget node, Duration at, Duration takes) implements NodeFault {
 
@@ -262,7 +269,12 @@ public sealed interface NodeFault extends Fault
         }
     }
 
-    /** Freezes a node while messages queue in its inbox, as in a long garbage collection or a VM migration. */
+    /**
+     * Freezes a node while messages queue in its inbox, as in a long garbage collection or a VM migration. Example:
+     * {@code pause: {node: 1, at: 20s, lasts: 2s}}.
+     *
+     * @param lasts the duration, or null to last until healed
+     */
     record Pause(NodeTarget node, Duration at, @Nullable Duration lasts) implements NodeFault {
 
         public Pause {
@@ -282,7 +294,8 @@ public sealed interface NodeFault extends Fault
     }
 
     /**
-     * Scales the CPU and disk times of a node.
+     * Multiplies the CPU and disk times of work that starts during the fault, until the fault ends. Example:
+     * {@code slow: {node: 1, at: 20s, lasts: 10s, cpuFactor: 20, diskFactor: 5}}.
      *
      * @param node the affected node
      * @param at the start time
@@ -328,8 +341,9 @@ public sealed interface NodeFault extends Fault
     }
 
     /**
-     * Holds some threads of a node when they start or wake up, so that timers, messages and other threads overtake them.
-     * It requires a whole server or a threaded library, and continues across restarts.
+     * Holds some threads of a node when they start or wake up, so that timers, messages and other threads overtake
+     * them. It requires a whole server or a threaded library, and continues across restarts. Example:
+     * {@code slowThreads: {node: 1, at: 20s, lasts: 10s, threads: "applier.*", delay: 50ms}}.
      *
      * @param node the affected node
      * @param at the start time
@@ -398,7 +412,7 @@ public sealed interface NodeFault extends Fault
     /**
      * Makes writes and flushes fail on a node's disk. Hosted third-party code sees an {@code IOException} from
      * {@code dev.lockstep.hosting.Disk}. Any other node exits at its next write or sync, loses its unsynced data, and
-     * restarts when the disk recovers.
+     * restarts when the disk recovers. Example: {@code diskErrors: {node: 1, at: 20s, lasts: 1s}}.
      *
      * @param node the affected node
      * @param at the start time
@@ -429,8 +443,8 @@ public sealed interface NodeFault extends Fault
     }
 
     /**
-     * Fills a node's disk: writes that need space fail, as with {@link DiskErrors}. Data written earlier is intact, and
-     * can still be synced and removed.
+     * Fills a node's disk: writes that need space fail, as with {@code diskErrors}. Data written earlier is intact, and
+     * can still be synced and removed. Example: {@code diskFull: {node: 1, at: 20s, lasts: 1s}}.
      *
      * @param node the affected node
      * @param at the start time
@@ -460,8 +474,9 @@ public sealed interface NodeFault extends Fault
     }
 
     /**
-     * Hangs a node's disk: its syncs, including those in progress, neither fail nor complete until it ends. The node keeps
-     * running unless it waits for one.
+     * Hangs a node's disk: its syncs, including those in progress, neither fail nor complete until it ends. The node
+     * keeps running unless it waits for one. Real threads do not support it. Example:
+     * {@code diskHang: {node: 1, at: 20s, lasts: 5s}}.
      *
      * @param node the affected node
      * @param at the start time
@@ -492,7 +507,8 @@ public sealed interface NodeFault extends Fault
 
     /**
      * Puts a node under memory pressure, which causes long and frequent garbage collections. Each collection is a
-     * {@link Pause}. The first begins immediately, and the last ends no later than the fault.
+     * {@code pause}. The first begins immediately, and the last ends no later than the fault. Example:
+     * {@code memoryPressure: {node: 1, at: 20s, lasts: 10s, collection: 200ms, between: 1s}}.
      *
      * @param node the affected node
      * @param at the start time
@@ -541,7 +557,8 @@ public sealed interface NodeFault extends Fault
 
     /**
      * Pauses only the messaging of a node, as if its network threads were starved of CPU. Incoming and outgoing
-     * messages are buffered until the stall ends, while timers and the disk keep running.
+     * messages are buffered until the stall ends, while timers and the disk keep running. Example:
+     * {@code stall: {node: 1, at: 20s, lasts: 2s}}.
      *
      * @param node the affected node
      * @param at the start time
@@ -577,7 +594,8 @@ public sealed interface NodeFault extends Fault
     }
 
     /**
-     * Skews a node's clock. When the fault ends, the step is reverted and the drift stops.
+     * Skews a node's clock. When the fault ends, the step is reverted and the drift stops. Example:
+     * {@code clock: {node: 1, at: 20s, lasts: 10s, step: -1s, driftPartsPerMillion: 200}}.
      *
      * @param node the affected node
      * @param at the start time
@@ -631,16 +649,16 @@ public sealed interface NodeFault extends Fault
 
     /**
      * Makes a node deviate from its protocol. A Byzantine node can send arbitrary messages, but cannot impersonate
-     * another node.
+     * another node. Example: {@code byzantine: {node: 0, at: 5s, behaviour: equivocate}}.
      *
      * @param node the affected node
      * @param at the start time
-     * @param lasts the duration, or null for no limit; a heal does not end this fault
-     * @param behaviour {@code silent}, {@code replay}, {@code twins} or the name of a behaviour defined by the protocol
+     * @param lasts the duration, or null for no limit. A {@code reboot} ends this fault, but a {@code heal} does not
+     * @param behaviour how the node deviates from the protocol, as {@code lockstep list behaviours} names it
      * @param share the fraction of messages to victims that the behaviour applies to, in (0, 1]. A message sent to
      *     several victims is selected for all of them or for none
      * @param victims the nodes that receive the altered messages; empty means all. Nodes with the same behaviour and
-     *     the same victims collude
+     *     the same victims collude: they send consistent false messages
      */
     record Byzantine(
             NodeTarget node,

@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  * A target that stands for several nodes, such as {@code 0..499}, {@code 30%}, {@code 10 of clients} or {@code rest}. Like a
  * role it is a name, which a scenario stores as written. The plan of a run has the ids instead.
  *
+ * <p>Shares that total 100% cover every replica. The nodes chosen for {@code from} and {@code to} overlap only if there
+ * are too few. The {@code rest} opposite a role may include its holder, because no node has a link to itself.
+ *
  * @param amount the text before the pool
  * @param pool the name of the nodes to select from
  * @param group the group to which the pool is confined, or {@link #NO_GROUP}

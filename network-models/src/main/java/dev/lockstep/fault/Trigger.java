@@ -12,22 +12,24 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Injects other faults when a node performs a given action. Without a delay, they begin immediately after that event
- * and before any other.
+ * and before any other. Example: {@code trigger: {when: SYNC, lasts: 5s, inject: [crash: {node: self, lasts: 1s}]}}.
  *
  * <p>A {@link Fault.Heal} disarms the trigger, ends the faults it has injected and cancels the pending ones. Available
  * in virtual time only.
  *
  * @param when the action to match
- * @param type the type of the event, message, timer or storage operation, named as described in {@link TriggerPoint};
- *     null matches any type
+ * @param type the type of the event, message, timer or storage operation, as described for {@code when}; null matches
+ *     any type
  * @param nodes the nodes to watch; if empty, all replicas and clients. A role is evaluated on each action: {@code any}
  *     matches every replica, and {@code follower} every replica except the leader
- * @param at the time at which the trigger is armed
+ * @param at the time at which the trigger is armed. The nodes first start before a trigger at {@code 0s} is armed, so
+ *     {@code Started} does not match that start
  * @param lasts how long it stays armed, or null to stay armed until healed
  * @param nth the trigger fires on every nth match, counted across all watched nodes
- * @param times the maximum number of firings
+ * @param times the maximum number of firings, up to 1,000
  * @param delay the delay after a firing; the {@code at} of each injected fault is added to it
- * @param inject the faults to inject on each firing, which may target {@link #SELF} and {@link #PEER}
+ * @param inject the faults to inject on each firing: any except {@code byzantine}, {@code restoreBackup} and
+ *     {@code trigger}. They may target {@code self}, the node that fired, and its {@code peer}
  * @param healthTimeout null to match actions. Otherwise this is a rolling restart, which matches nothing: it injects its
  *     faults one at a time, each once the cluster is healthy and {@code delay} has passed since the previous one ended.
  *     It halts if the cluster is still unhealthy this much later. Within that time, a fault also waits for its own

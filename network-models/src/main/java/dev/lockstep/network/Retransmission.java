@@ -10,7 +10,7 @@ import java.time.Duration;
  * 6298, sections 2.3 and 5.5). After an outage, messages can therefore remain delayed for about as long as the outage
  * lasted.
  *
- * @param margin replaces the term {@code K * RTTVAR} of the RTO; positive
+ * @param margin what the RTO adds to the round trip, instead of the term {@code K * RTTVAR} of RFC 6298; positive
  * @param longest the maximum RTO; at least {@code margin}
  * @param attempts the number of timeout retransmissions after which the connection breaks and its in-flight messages
  *     are dropped; from 0 to 30. With 0 there is no retransmission, and lost or partitioned messages are dropped

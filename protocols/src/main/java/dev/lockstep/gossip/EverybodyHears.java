@@ -10,8 +10,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Holds when every item known to a live node is known to all live nodes. Publications, crashes and starts are
- * disturbances; a restarted node has to receive every item again.
+ * The {@code everybody-hears} check: eventually, every item known to a live node is known to all live nodes.
+ * Publications, crashes and starts are disturbances; a restarted node has to receive every item again. It applies to
+ * rumors with {@code removal: NEVER}.
  */
 @Internal
 public final class EverybodyHears implements Agreement {

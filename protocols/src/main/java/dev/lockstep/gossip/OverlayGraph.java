@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param shape the source of the edges
  * @param degree with {@code TREE}, the children of a node, at least 1; with {@code SMALL_WORLD}, the mean number of neighbours, even
  * @param rewiring with {@code SMALL_WORLD}, the probability that an edge leads to a random node
- * @param seed with {@code SMALL_WORLD}, selects the graph, independently of the run's seed
+ * @param seed with {@code SMALL_WORLD}, the seed of the graph, which does not depend on the run's
  * @param edgeList with {@code EDGE_LIST}, the text of an edge list, an adjacency list or a Matrix Market file. A scenario file may
  *     name a file instead
  * @param format how to read an {@code edgeList} that is ambiguous; null detects it

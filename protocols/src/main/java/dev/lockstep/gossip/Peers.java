@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param selection the distribution from which peers are sampled
  * @param exponent with {@code SPATIAL} and {@code RING}, the power-law exponent by which the selection probability
- *     falls with distance (see {@link Selection#SPATIAL}); in (0, 10]
+ *     falls with distance; in (0, 10]
  * @param viewSize with {@code PARTIAL}, the number of peers that a node knows; at least 1, and capped at the number of
  *     other members
  * @param graph restricts a node's peers to its neighbours, and requires {@code UNIFORM}; null allows all members

@@ -12,7 +12,11 @@ import java.time.Duration;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Checks that, in a run without faults, nothing happens that only a fault can explain. It ends at the first administrative action. */
+/**
+ * Checks that, in a run without faults, no client, neighbour or peer times out, and no SWIM member probes indirectly,
+ * suspects or refutes. It requires timeouts of at least four hops. For {@code broadcast}, it begins after
+ * {@code 2 * (joinWindow + keepAlive)}. It ends at the first administrative action.
+ */
 @Internal
 public final class Stability implements Invariant {
     private static final String NAME = "stability";

@@ -6,13 +6,12 @@ import static dev.lockstep.protocol.OptionChecks.requireAtLeast;
  * Limits on request batching (thesis §5.1.4).
  *
  * @param concurrentBatches the maximum number of batches in flight at the primary (the window size). While the window
- *     is full, requests queue and are then sent together. At least 1; 16 by default
- * @param maxRequests the maximum number of requests per batch; 1 disables batching. 256 by default
- * @param maxBytes the maximum size of a batch in a pre-prepare, where a separately transmitted request counts with its digest.
- *     A batch always holds at least one request. At least 1; 128 KiB by default
+ *     is full, requests queue and are then sent together. At least 1
+ * @param maxRequests the maximum number of requests per batch; 1 disables batching
+ * @param maxBytes the maximum size of a batch in a pre-prepare, where a separately transmitted request counts with its
+ *     digest. A batch always holds at least one request. At least 1
  * @param inlineBytes the size of the largest operation that is inlined in a pre-prepare. The client multicasts a larger
- *     request to all replicas, and the pre-prepare carries only its digest (thesis §5.1.5). 0 by default; the
- *     paper uses 255
+ *     request to all replicas, and the pre-prepare carries only its digest (thesis §5.1.5). The paper uses 255
  */
 public record BatchingOptions(int concurrentBatches, int maxRequests, int maxBytes, int inlineBytes) {
 

@@ -6,9 +6,9 @@ import static dev.lockstep.protocol.OptionChecks.requireAtLeast;
  * Configuration of checkpoints and watermarks (OSDI'99 §4.3).
  *
  * @param checkpointInterval the checkpoint period K: a checkpoint is taken at every multiple of this sequence number.
- *     At least 1; 128 by default
+ *     At least 1
  * @param watermarkDistance the log size L: how far a sequence number may exceed the stable checkpoint. Between K and
- *     2^20; 256 by default
+ *     2^20
  */
 public record LogOptions(int checkpointInterval, int watermarkDistance) {
 

@@ -5,10 +5,10 @@ package dev.lockstep.pbft;
  *
  * @param readOnly whether replicas execute read-only operations immediately, without ordering them. Clients then wait
  *     for a quorum of replies to all operations, including writes; otherwise reads could be stale (Berger, Reiser and
- *     Bessani, "Making reads in BFT state machine replication fast, linearizable, and live", 2021). Off by default
+ *     Bessani, "Making reads in BFT state machine replication fast, linearizable, and live", 2021)
  * @param tentative whether replicas execute requests as soon as they are prepared. Clients wait for a quorum of
- *     tentative replies. Off by default
- * @param digestReplies whether only one replica sends a large result, while the others send its digest. On by default
+ *     tentative replies
+ * @param digestReplies whether only one replica sends a large result, while the others send its digest
  */
 public record Optimizations(boolean readOnly, boolean tentative, boolean digestReplies) {
 

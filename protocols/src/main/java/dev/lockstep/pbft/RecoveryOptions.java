@@ -8,8 +8,8 @@ import java.time.Duration;
  * Configuration of proactive recovery (TOCS §5), in which a restarted replica validates its stored state and issues a
  * recovery request to rejoin the cluster. The fault plan determines when replicas are rebooted.
  *
- * @param period the watchdog period; zero, the default, disables recovery. Replicas ignore a recovery request that
- *     arrives less than half a period after the same replica's previous recovery
+ * @param period the watchdog period; zero disables recovery. Replicas ignore a recovery request that arrives less than
+ *     half a period after the same replica's previous recovery
  */
 public record RecoveryOptions(@AtEdges(Guarantees.SAFETY) Duration period) {
 

@@ -11,16 +11,17 @@ import java.time.Duration;
  * long as the adapted timeout, which is not rounded to ticks. If one of K heartbeats must arrive, the link's interval
  * is that timeout divided by K + 1.
  *
- * @param enabled whether timeouts adapt. Cannot be combined with {@link ReadMode#LEASE}. Default: false
- * @param floor the shortest election timeout. It must cover the leader's pauses, which round-trip times do not predict.
- *     Default: 50 ms
- * @param deviations the number of standard deviations that are added to the mean round-trip time. Default: 2
+ * @param enabled whether timeouts adapt. Cannot be combined with lease reads
+ * @param floor the shortest election timeout. It must cover the leader's pauses, which round-trip times do not predict,
+ *     and its syncs unless {@code persistence} is {@code BACKGROUND}
+ * @param deviations the number of standard deviations that are added to the mean round-trip time to give the timeout,
+ *     which stays between {@code floor} and {@code electionTimeoutMin}
  * @param spread the width of the range from which a timeout is sampled, as a multiple of its lower bound, and at most
- *     the configured width. A range of one round trip makes most elections split (§9.3). Default: 4
+ *     the configured width. A range of one round trip makes most elections split (§9.3)
  * @param arrivalProbability the probability with which at least one heartbeat must arrive within a timeout, at the
- *     measured loss rate. Default: 0.999
- * @param minSamples the number of round-trip times that a follower needs before it adapts. Default: 10
- * @param maxSamples the number of recent heartbeats from which a follower estimates. Default: 100
+ *     measured loss rate. A leader sends at most 16 per timeout
+ * @param minSamples the number of round-trip times that a follower needs before it adapts
+ * @param maxSamples the number of recent heartbeats from which a follower estimates
  */
 public record AdaptiveTimeoutOptions(
         boolean enabled,

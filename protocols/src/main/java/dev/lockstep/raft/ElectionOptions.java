@@ -10,17 +10,18 @@ import dev.lockstep.node.Internal;
  *     9.6). A partitioned server then rejoins without disrupting the leader, and a server with a stale log never
  *     disrupts it
  * @param checkQuorum whether a leader steps down when no majority has responded for {@code electionTimeoutMin}
- *     (dissertation 6.2), so that its clients fail over. Without it, a leader that reaches some followers but cannot
- *     commit may stay in place indefinitely, because PreVote or stickiness makes those followers block the election of
- *     another server
+ *     (dissertation 6.2), so that its clients fail over. It notices that after one to two such timeouts. Without it, a
+ *     leader that reaches some followers but cannot commit may stay in place indefinitely, because PreVote or
+ *     stickiness makes those followers block the election of another server
  * @param stickiness whether a server ignores vote requests within {@code electionTimeoutMin} of hearing from a leader
  *     (dissertation 4.2.3), so that removed or partitioned servers cannot depose the leader. Pre-votes are rejected in
  *     that period regardless of this option
  * @param leadershipTransfer whether a leader transfers leadership on request (dissertation 3.10). A transfer is aborted
  *     after {@code electionTimeoutMin}
  * @param preferLongestConnected whether a stopping leader transfers to the voter that has responded without
- *     interruption for longest, instead of the most up-to-date one. In a rolling restart, that is often the next to stop
- * @param adaptive whether and how election timeouts adapt to the network. Default: they are fixed
+ *     interruption for longest, as in etcd, instead of the most up-to-date one. In a rolling restart, that is often the
+ *     next to stop
+ * @param adaptive whether and how election timeouts adapt to the network
  */
 public record ElectionOptions(
         boolean preVote,

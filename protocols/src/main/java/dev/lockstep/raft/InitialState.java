@@ -14,10 +14,11 @@ import org.jspecify.annotations.Nullable;
  * only no-ops of that term. Each log is therefore a prefix of the longest, and a longer log is more up-to-date
  * (§5.4.1).
  *
- * @param term the current term of all servers; 0 for a new cluster
+ * @param term the current term of all servers; 0 for a new cluster. A leader or a log needs at least 1
  * @param leader the leader of this term, for which all servers have voted, or null if there is none. It begins the run
  *     by sending a heartbeat to all followers
- * @param logLengths the number of entries in each server's log, or an empty list if all logs are empty
+ * @param logLengths the number of entries in each server's log, or an empty list if all logs are empty. A log holds up
+ *     to 1,000,000 no-ops, and none may be longer than the leader's
  */
 public record InitialState(long term, @Nullable Integer leader, List<Integer> logLengths) {
 

@@ -7,10 +7,10 @@ import java.time.Duration;
  * Options for quiescence: an idle group stops its heartbeats and timers, and relies on the failure detector of each
  * machine, as CockroachDB's ranges and TiKV's hibernating regions do.
  *
- * @param enabled whether idle groups quiesce. Default: false
- * @param idleAfter how long a leader waits after the last request or wake-up before it quiesces. Default: 1 s
- * @param probeInterval the time between the failure detector's probes. Default: 1 s
- * @param missedProbes the number of consecutive missed probes after which a peer is unreachable. Default: 3
+ * @param enabled whether idle groups quiesce
+ * @param idleAfter how long a leader waits after the last request or wake-up before it quiesces
+ * @param probeInterval the time between the failure detector's probes
+ * @param missedProbes the number of consecutive missed probes after which a peer is unreachable
  */
 public record QuiescenceOptions(boolean enabled, Duration idleAfter, Duration probeInterval, int missedProbes) {
 

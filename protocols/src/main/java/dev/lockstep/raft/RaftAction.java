@@ -31,6 +31,8 @@ public sealed interface RaftAction extends AdministrativeAction {
     /**
      * Makes a server a voter. The server first catches up in rounds without a vote (dissertation 4.2.1). Completes when
      * the new configuration is committed.
+     *
+     * @param server the id of the server
      */
     record AddServer(int server) implements RaftAction {
 
@@ -45,7 +47,11 @@ public sealed interface RaftAction extends AdministrativeAction {
         }
     }
 
-    /** Makes a server a learner, which receives the log but does not vote (dissertation 4.2.1). A voter is demoted. */
+    /**
+     * Makes a server a learner, which receives the log but does not vote (dissertation 4.2.1). A voter is demoted.
+     *
+     * @param server the id of the server
+     */
     record AddLearner(int server) implements RaftAction {
 
         @Override
@@ -59,7 +65,11 @@ public sealed interface RaftAction extends AdministrativeAction {
         }
     }
 
-    /** Removes a voter or a learner. The leader may remove itself (dissertation 4.2.2). */
+    /**
+     * Removes a voter or a learner. The leader may remove itself (dissertation 4.2.2).
+     *
+     * @param server the id of the server
+     */
     record RemoveServer(int server) implements RaftAction {
 
         @Override

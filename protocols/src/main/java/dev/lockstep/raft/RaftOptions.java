@@ -23,33 +23,33 @@ import org.jspecify.annotations.Nullable;
  * The options of Raft's servers and clients. Start from {@link #DEFAULTS} and use the {@code with} methods, which
  * return modified copies and throw {@link IllegalArgumentException} if the result is invalid.
  *
- * @param electionTimeoutMin the lower bound of the election timeout. Default: 1 s
+ * @param electionTimeoutMin the lower bound of the election timeout
  * @param electionTimeoutMax the upper bound of the election timeout, which is sampled uniformly between the bounds
- *     (§5.2). Default: 2 s
- * @param heartbeatInterval the interval at which a leader sends to idle followers; below {@code electionTimeoutMin}.
- *     Default: 150 ms
+ *     (§5.2)
+ * @param heartbeatInterval the interval at which a leader sends to idle followers; below {@code electionTimeoutMin}
  * @param elections PreVote, CheckQuorum, leader stickiness and leadership transfer
- * @param persistence whether a server blocks while it syncs its log. Default: {@link Persistence#BACKGROUND}
+ * @param persistence whether a server blocks while it syncs its log
  * @param replication batching, pipelining and flow control of AppendEntries
  * @param snapshots when servers take snapshots, and how leaders send them
  * @param sessions when client sessions expire
  * @param reads how read-only operations are served
- * @param retryTimeout how long a client waits for a response before it retries. Until it is set, it reads as 1 s,
- *     and a run uses {@code electionTimeoutMin}, or four round trips if that is longer
+ * @param retryTimeout how long a client waits for a response before it retries, subject to flow control. With
+ *     {@code auto}, a run uses {@code electionTimeoutMin}, or four of the longest round trips if that is longer, as far
+ *     as {@code requests.maxBackoff} and {@code sessions.timeout} allow. The accessor then returns 1 s
  * @param searchInterval how long a client that is searching for the leader waits before it tries the next server,
- *     whether or not the previous one has responded. Default: 50 ms
- * @param giveUpAfter how long a client retries an operation before it abandons it. Default: zero, which means forever
+ *     whether or not the previous one has responded. A handshake backs off
+ * @param giveUpAfter how long a client retries an operation before it abandons it; zero means forever
  * @param membership the initial configuration, and the membership change algorithm
- * @param initialState the term, leader and logs with which the run begins. Default: a new cluster
+ * @param initialState the term, leader and logs with which the run begins
  * @param tickTimers whether servers measure time in ticks of one heartbeat interval, each with its own phase, as etcd
- *     does. Default: false
- * @param leaderPriorities one priority per server, or empty (the default). A leader transfers leadership to an
- *     up-to-date voter with a higher priority
+ *     does
+ * @param leaderPriorities one priority per server or location, or empty. A leader transfers leadership to an up-to-date
+ *     voter with a higher priority
  * @param requests request routing and overload control
- * @param witnesses the servers that vote and store log metadata, but hold no data, serve no clients and never lead.
- *     Default: none
- * @param quiescence whether an idle group stops its heartbeats and timers. Default: disabled
- * @param guards etcd's guards and limits. Default: none
+ * @param witnesses the servers or locations that vote and store log metadata, but hold no data, serve no clients and
+ *     never lead
+ * @param quiescence whether an idle group stops its heartbeats and timers
+ * @param guards etcd's guards and limits. Zero disables each
  * @param extra the parameters that a variant of the protocol reads, or null
  * @param automatic internal: whether {@code retryTimeout} is unset
  */

@@ -11,7 +11,7 @@ public enum ReadMode {
     /**
      * The leader reads its local state immediately while it holds a lease: the period after a majority's acknowledgment
      * in which none of them votes for another server (dissertation 6.4.1). Without a lease it falls back to
-     * {@link #READ_INDEX}. Safety depends on {@link ReadOptions#clockDriftBound}.
+     * {@link #READ_INDEX}. Safety depends on {@code clockDriftBound}.
      */
     LEASE,
     /** Any server obtains a read index from the leader, and reads its local state once it has applied that index. */

@@ -3,7 +3,7 @@ package dev.lockstep.raft;
 /**
  * Options for read-only operations.
  *
- * @param mode how reads are served
+ * @param mode how reads are served. All modes except {@code LOCAL_STALE} are linearizable
  * @param clockDriftBound for {@link ReadMode#LEASE}, the largest fraction by which one server's clock may run faster
  *     than another's. A lease lasts {@code electionTimeoutMin / (1 + clockDriftBound)}. Greater drift can cause stale
  *     reads

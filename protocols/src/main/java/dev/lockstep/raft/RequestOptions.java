@@ -15,9 +15,10 @@ import java.util.List;
  *     It uses the other members only while that one does not respond
  * @param timeout with forwarding, how long a member waits for a request to complete; the outcome of the operation is
  *     then unknown. Must be positive with forwarding, and zero without
- * @param maxUncommitted the number of uncommitted requests at which a leader rejects further ones; zero means no limit
+ * @param maxUncommitted the number of uncommitted requests at which a leader rejects further ones; zero means no limit.
+ *     A backlog may then drain by only this many per retry timeout
  * @param maxBackoff the upper limit of a client's retry timeout, which doubles after each retry and has jitter; zero
- *     disables backoff
+ *     disables backoff. An operation that completes within {@code retryTimeout} resets it
  * @param deduplicateAcrossTerms whether a new leader also recognizes retries of uncommitted requests that earlier
  *     leaders appended. A leader never appends a second copy of a pending request that it appended itself
  * @param atMostOnce with forwarding, whether a client sends each write at most once, and never resends a request because

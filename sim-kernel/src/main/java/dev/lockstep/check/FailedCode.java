@@ -23,12 +23,18 @@ public final class FailedCode {
     @Internal
     public static final String NEVER_RETURNS = "callback-never-returns";
 
-    /** The name of the violation for an exception in a replica or client. */
+    /**
+     * The {@code node-failed} check: no replica or client throws an exception, fails an assertion or hangs in a
+     * callback.
+     */
     public static final String NODE = "node-failed";
-    /** The name of the violation for an exception in an invariant, a measure or another observer. */
+    /**
+     * The {@code observer-failed} check: no invariant, measure or other observer throws an exception. Such a run has no
+     * verdict.
+     */
     public static final String OBSERVER = "observer-failed";
 
-    /** The name of the violation for a lock cycle among the threads of a node. */
+    /** The {@code deadlock} check: the threads of a node have no lock cycle, and do not hang. */
     public static final String DEADLOCK = "deadlock";
 
     /** The name of the violation for a Byzantine behaviour that does what no adversary can. */

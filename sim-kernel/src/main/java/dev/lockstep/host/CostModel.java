@@ -16,15 +16,17 @@ import org.jspecify.annotations.Nullable;
  * @param sendMessage the cost per message sent
  * @param sendByteNanos the cost per byte sent, in nanoseconds
  * @param timeout the cost per expired timer
- * @param apply the cost per operation applied to the state machine
+ * @param apply the cost per operation applied to the state machine, including a read. A read that bypasses the log
+ *     costs only the replicas that serve it
  * @param snapshotKib the cost per KiB of snapshot written or read
  * @param digest the cost per digest computed
  * @param makeMac the cost per MAC computed
  * @param checkMac the cost per MAC verified
- * @param sign the cost per signature created
+ * @param sign the cost per signature created; the default is that of Ed25519
  * @param checkSignature the cost per signature verified
- * @param handle the cost per message by {@linkplain dev.lockstep.node.Message#kindName() kind}, in addition to the cost
- *     of receiving it; also applies to messages that a node sends to itself; null if all kinds cost the same
+ * @param handle the cost per message by {@linkplain dev.lockstep.node.Message#kindName() type}, as in
+ *     {@code {AppendEntries: 2us}}, in addition to the cost of receiving it; also applies to messages that a node sends
+ *     to itself; null if all kinds cost the same
  */
 public record CostModel(
         Duration receiveMessage,

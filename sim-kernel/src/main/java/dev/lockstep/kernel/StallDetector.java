@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  * <p>A burst, such as an all-to-all exchange at one instant, is wide but shallow: it has a few events for each one that
  * is pending. A stall is deep. The pace is therefore measured over a window in which all pending events could have been
  * replaced many times. A message storm never completes such a window, and is recognized by its backlog instead.
+ *
+ * <p>The {@code event-limit} check: virtual time does not stall, and a run has no more events than its
+ * {@code eventLimit}.
  */
 final class StallDetector {
     /** The events between two samples. A prime, so that a cycle of events is sampled at all of its positions. */

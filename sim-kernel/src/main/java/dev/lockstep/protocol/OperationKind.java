@@ -2,14 +2,14 @@ package dev.lockstep.protocol;
 
 /** The kinds of {@link KeyValueOperation}, with which a protocol declares its {@link Protocol#operations operations}. */
 public enum OperationKind {
-    /** {@link KeyValueOperation.Get}. */
+    /** Reads a key. */
     GET,
-    /** {@link KeyValueOperation.Put}, of an existing or a new key. */
+    /** Writes an existing or a new key. */
     PUT,
-    /** {@link KeyValueOperation.Append}. */
+    /** Appends to a value. */
     APPEND,
-    /** {@link KeyValueOperation.CompareAndSet}. */
+    /** Writes a key if it has the expected value. */
     COMPARE_AND_SET,
-    /** {@link KeyValueOperation.Delete}. */
+    /** Removes a key. */
     DELETE
 }

@@ -8,6 +8,9 @@ import java.util.stream.IntStream;
 /**
  * Decides which axes of a page are logarithmic. Such an axis hides the shape of a curve: quadratic growth looks linear.
  * So it is only for values that a linear axis could not separate, such as 1, 10 and 100, but not 1, 50 and 100.
+ *
+ * <p>The values must be positive, span at least a factor of 100, and be neither evenly spaced nor fractions. Time and
+ * bars are linear.
  */
 @Internal
 public final class LogScale {

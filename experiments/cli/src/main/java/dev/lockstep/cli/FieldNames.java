@@ -1,6 +1,7 @@
 package dev.lockstep.cli;
 
 import dev.lockstep.data.Suggestions;
+import dev.lockstep.scenario.settings.ScenarioSchema;
 import java.util.Comparator;
 import java.util.List;
 
@@ -13,9 +14,9 @@ final class FieldNames {
 
     /** Returns the most likely paths that end in a name, in any style. */
     static List<String> paths(String name) {
-        List<ScenarioField> fields = ScenarioField.all();
+        List<ScenarioField> fields = ScenarioField.all(ScenarioSchema.create());
         List<String> lists = fields.stream()
-                .filter(field -> field.forms().stream().anyMatch(form -> form.has("items")))
+                .filter(ScenarioField::isCollection)
                 .map(ScenarioField::name)
                 .toList();
         List<String> paths = fields.stream()

@@ -45,9 +45,7 @@ final class HelpCommand extends Subcommand {
                 .findFirst()
                 .ifPresentOrElse(
                         command -> command.usage(root.getOut()),
-                        () -> new HelpTopics(root, Manual.bundled())
-                                .explain(topic)
-                                .forEach(session.out()::println));
+                        () -> new HelpTopics(root).explain(topic).forEach(session.out()::println));
         return ExitCode.HELD;
     }
 }

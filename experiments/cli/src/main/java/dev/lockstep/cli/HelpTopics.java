@@ -1,17 +1,19 @@
 package dev.lockstep.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.base.CharMatcher;
 import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;
 import dev.lockstep.check.Invariant;
-import dev.lockstep.cli.Manual.Passage;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.JsonNodes;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.Suggestions;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.report.MetricReference;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.scenario.settings.ScenarioSchema;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -25,31 +27,35 @@ import picocli.CommandLine.Model.OptionSpec;
 
 /**
  * Explains the topics of {@code lockstep help}. It has no descriptions of its own: they come from the parser, the
- * scenario schema, the catalogs of {@code lockstep list} and the {@link Manual}.
+ * scenario schema, the catalogs of {@code lockstep list}, the metric registry, and the Javadoc of the checks, which a
+ * test copies to a resource.
  */
 final class HelpTopics {
 
-    /** Once a topic has this many meanings, further passages of the manual are only named. */
-    private static final int MAX_MEANINGS = 4;
-
+    private static final int MAX_SUGGESTIONS = 4;
     private static final int MAX_NAMED = 8;
 
     /** One meaning of a name, which is printed under a title such as {@code equivocate (behaviour)}. */
     private record Meaning(String name, String kind, List<String> lines) {}
 
-    private final Manual manual;
     private final List<String> commands;
+    private final List<ScenarioField> fields = ScenarioField.all(ScenarioSchema.create());
 
-    // by Manual.key of each name
-    private final ListMultimap<String, ScenarioField> fields = LinkedListMultimap.create();
+    // by the key of each name
+    private final ListMultimap<String, ScenarioField> bySpelling = LinkedListMultimap.create();
     private final ListMultimap<String, Meaning> options = LinkedListMultimap.create();
     private final ListMultimap<String, Meaning> declared = LinkedListMultimap.create();
 
-    HelpTopics(CommandLine root, Manual manual) {
-        this.manual = manual;
+    HelpTopics(CommandLine root) {
         this.commands = commands(root).skip(1).map(HelpTopics::name).toList();
         addOptions(root);
-        ScenarioField.all().forEach(field -> field.spellings().forEach(name -> fields.put(Manual.key(name), field)));
+        fields.forEach(field -> field.spellings().forEach(name -> bySpelling.put(key(name), field)));
+        for (JsonNode check : JsonNodes.ofResource(HelpTopics.class, "checks.json")) {
+            declare(
+                    List.of(check.path("name").asText()),
+                    check.path("kind").asText(),
+                    check.path("description").asText().lines().toList());
+        }
         for (ListCommand.Topic topic : ListCommand.Topic.values()) {
             if (topic != ListCommand.Topic.FAULTS) {
                 String kind = topic.word().replaceFirst("s$", "");
@@ -63,14 +69,19 @@ final class HelpTopics {
         Protocols.all().forEach(this::addChecks);
     }
 
+    /** Returns the form in which names are compared, so that {@code Open-loop} is {@code openLoop}. */
+    private static String key(String name) {
+        return CharMatcher.anyOf("-_ ").removeFrom(name).toLowerCase(Locale.ROOT);
+    }
+
     private List<String> describe(ListCommand.Topic topic, ListCommand.Item item) {
         if (topic != ListCommand.Topic.PROTOCOLS) {
             return List.of(item.description());
         }
-        List<String> names = fields.values().stream()
-                .filter(field -> field.protocol().equals(item.name()))
-                .map(field -> field.path().get(0))
-                .distinct()
+        List<String> names = fields.stream()
+                .filter(field ->
+                        field.protocol().equals(item.name()) && field.parent().equals("options"))
+                .map(ScenarioField::leaf)
                 .toList();
         return names.isEmpty()
                 ? List.of(item.description())
@@ -101,7 +112,7 @@ final class HelpTopics {
             }
         });
         users.forEach((option, names) -> options.put(
-                Manual.key(option.getKey()),
+                key(option.getKey()),
                 new Meaning(
                         option.getKey(),
                         "command-line option",
@@ -123,7 +134,7 @@ final class HelpTopics {
                     .bind()
                     .deployment()
                     .invariants()) {
-                if (manual.mentioning(check.name()).isEmpty()) {
+                if (!declared.containsKey(key(check.name()))) {
                     declare(List.of(check.name()), "check", List.of("An invariant of " + protocol.name() + "."));
                 }
             }
@@ -133,7 +144,7 @@ final class HelpTopics {
     }
 
     private void declare(List<String> names, String kind, List<String> lines) {
-        names.forEach(name -> declared.put(Manual.key(name), new Meaning(name, kind, lines)));
+        names.forEach(name -> declared.put(key(name), new Meaning(name, kind, lines)));
     }
 
     /**
@@ -144,53 +155,36 @@ final class HelpTopics {
     List<String> explain(String topic) {
         String name = topic.replaceAll("\\[\\d*]|\\.\\d+(?=\\.)", "");
         List<String> others = new ArrayList<>();
-        List<Meaning> meanings = new ArrayList<>(options.get(Manual.key(name)));
+        List<Meaning> meanings = new ArrayList<>(options.get(key(name)));
         if (name.startsWith("-") && !meanings.isEmpty()) {
             return format(meanings, others);
         }
-        List<Passage> passages = manual.defining(name);
-        meanings.addAll(explain(fields.get(Manual.key(name)), others));
-        for (Meaning meaning : declared.get(Manual.key(name))) {
-            // a row that repeats the definition of a metric has more to say
-            meanings.add(passages.stream()
-                    .filter(passage -> passage.lines().contains(meaning.lines().get(0)))
-                    .findFirst()
-                    .map(passage -> meaning(name, passage))
-                    .orElse(meaning));
-        }
+        meanings.addAll(declared.get(key(name)));
+        meanings.addAll(explain(bySpelling.get(key(name)), others));
         if (meanings.isEmpty()) {
-            // electionTimeout stands for electionTimeoutMin and electionTimeoutMax
+            // electionTimeout stands for electionTimeoutMin and electionTimeoutMax, and LEASE for reads.mode
             meanings.addAll(explain(
-                    fields.values().stream()
-                            .filter(field -> startsWithWords(field.leaf(), name))
-                            .distinct()
+                    fields.stream()
+                            .filter(field -> startsWithWords(field.leaf(), name)
+                                    || field.values()
+                                            .anyMatch(value -> key(value).equals(key(name))))
                             .toList(),
                     others));
         }
-        for (Passage passage : passages) {
-            if (meanings.stream().noneMatch(meaning -> meaning.lines().containsAll(passage.lines()))) {
-                if (meanings.size() < MAX_MEANINGS) {
-                    meanings.add(meaning(name, passage));
-                } else {
-                    others.add(passage.section().address());
-                }
-            }
-        }
         if (meanings.isEmpty()) {
-            meanings.add(meaning(name, manual.mentioning(name).orElseThrow(() -> unknown(topic))));
+            throw unknown(topic);
         }
         return format(meanings, others);
     }
 
     /** Explains the least nested of some fields, and adds the names of the next to {@code others}. */
     private List<Meaning> explain(List<ScenarioField> matching, List<String> others) {
-        int depth =
-                matching.stream().mapToInt(field -> field.path().size()).min().orElse(0);
+        int depth = matching.stream().mapToInt(ScenarioField::depth).min().orElse(0);
         List<Meaning> meanings = new ArrayList<>();
         for (ScenarioField field : matching) {
-            if (field.path().size() == depth && meanings.size() < MAX_NAMED) {
-                meanings.add(meaning(field));
-            } else if (field.path().size() <= depth + 1) {
+            if (field.depth() == depth && meanings.size() < MAX_NAMED) {
+                meanings.add(new Meaning(field.name(), field.kind(), field.facts()));
+            } else if (field.depth() <= depth + 1) {
                 others.add(field.name());
             }
         }
@@ -200,33 +194,6 @@ final class HelpTopics {
     private static boolean startsWithWords(String name, String start) {
         return name.regionMatches(true, 0, start, 0, start.length())
                 && name.substring(start.length()).matches("[A-Z]\\w*");
-    }
-
-    private Meaning meaning(ScenarioField field) {
-        Passage passage = manual.describing(field).orElse(null);
-        List<String> lines = new ArrayList<>(passage == null ? List.of() : passage.lines());
-        for (String fact : field.facts()) {
-            String label = fact.substring(0, fact.indexOf(' '));
-            if (passage == null
-                    || !passage.defines(field.name())
-                    || lines.stream().noneMatch(line -> line.startsWith(label))) {
-                lines.add(fact);
-            }
-        }
-        if (passage != null) {
-            lines.add(passage.section().address());
-        }
-        return new Meaning(field.name(), field.kind(), lines);
-    }
-
-    private static Meaning meaning(String name, Passage passage) {
-        List<String> lines = new ArrayList<>(passage.lines());
-        lines.add(passage.section().address());
-        String spelling = Stream.concat(passage.code().stream(), passage.names().stream())
-                .filter(own -> Suggestions.isSameName(own, name))
-                .findFirst()
-                .orElse(name);
-        return new Meaning(spelling, String.join(": ", passage.section().headings()), lines);
     }
 
     /** Meanings with the same text are printed once, and a title is not repeated. */
@@ -241,7 +208,7 @@ final class HelpTopics {
             if (!meaning.getValue().equals(previous)) {
                 text.addAll(ListCommand.wrap("", 2, String.join(", ", meaning.getValue())));
             }
-            meaning.getKey().forEach(line -> text.addAll(ListCommand.wrap("  ", 4, line)));
+            meaning.getKey().forEach(line -> text.addAll(ListCommand.wrap("  ", 4, line.replace("`", ""))));
             previous = meaning.getValue();
         }
         if (!others.isEmpty()) {
@@ -255,13 +222,10 @@ final class HelpTopics {
     private InvalidInputException unknown(String topic) {
         List<String> known = Stream.of(
                         commands.stream(),
-                        fields.values().stream()
-                                .filter(field -> field.path().size() <= 3)
-                                .flatMap(ScenarioField::spellings),
+                        fields.stream().filter(field -> field.depth() <= 3).flatMap(ScenarioField::spellings),
                         Stream.concat(declared.values().stream(), options.values().stream())
                                 .map(Meaning::name),
-                        fields.values().stream().map(field -> field.leaf().replaceFirst("(Min|Max)$", "")),
-                        manual.names())
+                        fields.stream().map(field -> field.leaf().replaceFirst("(Min|Max)$", "")))
                 .flatMap(names -> names)
                 .distinct()
                 .toList();
@@ -271,7 +235,7 @@ final class HelpTopics {
                         known.stream()
                                 .filter(name -> name.toLowerCase(Locale.ROOT).contains(fragment)))
                 .distinct()
-                .limit(MAX_MEANINGS)
+                .limit(MAX_SUGGESTIONS)
                 .toList();
         return new InvalidInputException("topic=" + topic + " is unknown"
                 + (similar.isEmpty() ? "" : ", did you mean " + String.join(" or ", similar) + "?")

@@ -1,13 +1,15 @@
 package dev.lockstep.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.google.common.collect.ImmutableList;
+import com.google.common.collect.LinkedListMultimap;
+import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Streams;
 import dev.lockstep.data.JsonNodes;
-import dev.lockstep.scenario.settings.ScenarioSchema;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -15,38 +17,43 @@ import java.util.stream.Stream;
 /**
  * A field of scenario files, as their JSON Schema describes it.
  *
- * @param protocol the protocol that has this option, or an empty string for any other field
- * @param path the names from the outermost field to this one, without {@code options} and list indexes
- * @param siblings the names of all fields of its parent, including its own
+ * @param protocol the protocol that has this option or action, or an empty string for any other field
+ * @param path the names from the outermost field to this one, without list indexes and map keys
  * @param forms the schemas of the forms that its value can take
  */
-record ScenarioField(String protocol, List<String> path, List<String> siblings, List<JsonNode> forms) {
+record ScenarioField(String protocol, List<String> path, List<JsonNode> forms) {
 
-    /** Returns all fields, including the options of each protocol on the class path. */
-    static List<ScenarioField> all() {
-        JsonNode root = ScenarioSchema.create();
+    /** Precedes a default that is no fixed value, at the end of a description. */
+    private static final String DERIVED = " Default: ";
+
+    /** Returns all fields of a schema, including the options and actions of each protocol. */
+    static List<ScenarioField> all(JsonNode root) {
         List<ScenarioField> all = new ArrayList<>();
-        new ScenarioField("", List.of(), List.of(), List.of(root)).addDescendants(root, all);
+        new ScenarioField("", List.of(), List.of(root)).addDescendants(root, all);
         for (JsonNode rule : root.path("allOf")) {
             String protocol = rule.at("/if/properties/protocol/const").asText();
-            List<JsonNode> options = forms(root, rule.at("/then/properties/options"));
-            new ScenarioField(protocol, List.of(), List.of(), options).addDescendants(root, all);
+            new ScenarioField(protocol, List.of("options"), forms(root, rule.at("/then/properties/options")))
+                    .addDescendants(root, all);
+            JsonNode action = rule.at("/then/properties/administration/items/properties/action");
+            new ScenarioField(protocol, List.of("administration", "action"), forms(root, action))
+                    .addDescendants(root, all);
         }
         return all;
     }
 
     private void addDescendants(JsonNode root, List<ScenarioField> all) {
-        List<String> names = members().map(Map.Entry::getKey).distinct().toList();
-        // a name that repeats in a path marks a recursive type
-        members().filter(member -> !path.contains(member.getKey())).forEach(member -> {
-            List<String> longer = ImmutableList.<String>builder()
-                    .addAll(path)
-                    .add(member.getKey())
-                    .build();
-            ScenarioField child = new ScenarioField(protocol, longer, names, forms(root, member.getValue()));
+        ListMultimap<String, JsonNode> children = LinkedListMultimap.create();
+        // a name that repeats in a path, and refers to a definition, marks a recursive type
+        members()
+                .filter(member ->
+                        !path.contains(member.getKey()) || member.getValue().findValue("$ref") == null)
+                .forEach(member -> children.putAll(member.getKey(), forms(root, member.getValue())));
+        for (String name : children.keySet()) {
+            List<String> longer = Stream.concat(path.stream(), Stream.of(name)).toList();
+            ScenarioField child = new ScenarioField(protocol, longer, List.copyOf(children.get(name)));
             all.add(child);
             child.addDescendants(root, all);
-        });
+        }
     }
 
     private static List<JsonNode> forms(JsonNode root, JsonNode schema) {
@@ -54,10 +61,11 @@ record ScenarioField(String protocol, List<String> path, List<String> siblings, 
         if (schema.has("$ref")) {
             forms.addAll(forms(root, root.at(schema.path("$ref").asText().substring(1))));
         }
-        if (schema.has("items")) {
-            forms.addAll(forms(root, schema.path("items")));
-        }
-        Streams.concat(JsonNodes.values(schema.path("anyOf")), JsonNodes.values(schema.path("oneOf")))
+        Streams.concat(
+                        Stream.of(schema.path("items"), schema.path("additionalProperties"))
+                                .filter(JsonNode::isObject),
+                        JsonNodes.values(schema.path("anyOf")),
+                        JsonNodes.values(schema.path("oneOf")))
                 .forEach(choice -> forms.addAll(forms(root, choice)));
         return forms;
     }
@@ -68,47 +76,101 @@ record ScenarioField(String protocol, List<String> path, List<String> siblings, 
 
     /** Returns the path as {@code --set} takes it, without list indexes. */
     String name() {
-        return (protocol.isEmpty() ? "" : "options.") + String.join(".", path);
+        return String.join(".", path);
     }
 
     String leaf() {
         return path.get(path.size() - 1);
     }
 
-    /** Returns the name of the enclosing field or, for an outermost field, of its protocol or "scenario". */
+    /** Returns the name of the enclosing field, or an empty string. */
     String parent() {
-        if (path.size() > 1) {
-            return path.get(path.size() - 2);
-        }
-        return protocol.isEmpty() ? "scenario" : protocol;
+        return String.join(".", path.subList(0, path.size() - 1));
+    }
+
+    /** Returns how deeply it is nested. The outermost options of a protocol count as outermost fields. */
+    int depth() {
+        return path.size() - (protocol.isEmpty() ? 0 : 1);
     }
 
     /** Returns its name and each end of it, such as {@code reads.mode} and {@code mode}. */
     Stream<String> spellings() {
-        return Stream.concat(
-                        Stream.of(name()),
-                        IntStream.range(0, path.size())
-                                .mapToObj(start -> String.join(".", path.subList(start, path.size()))))
-                .distinct();
+        return IntStream.range(0, path.size()).mapToObj(start -> String.join(".", path.subList(start, path.size())));
     }
 
     String kind() {
         if (!protocol.isEmpty()) {
-            return "option of " + protocol;
+            return (path.get(0).equals("options") ? "option of " : "action of ") + protocol;
         }
-        return path.size() == 2 && parent().equals("faults") ? "fault" : "scenario field";
+        return parent().equals("faults") ? "fault" : "scenario field";
     }
 
-    /** Returns the allowed values, the nested fields and the default, as far as the schema has them. */
+    /** Returns whether it is a list or a map, so that a path into it needs an index or a key. */
+    boolean isCollection() {
+        return forms.stream()
+                .anyMatch(form -> form.path("type").asText().equals("array")
+                        || form.has("items")
+                        || form.path("additionalProperties").isObject());
+    }
+
+    /** Returns the words that it accepts, such as the constants of an enum. */
+    Stream<String> values() {
+        return forms.stream()
+                .flatMap(form -> JsonNodes.values(form.path("enum")))
+                .map(JsonNode::asText);
+    }
+
+    /** Returns the names of its own fields. */
+    Stream<String> fields() {
+        return members().map(Map.Entry::getKey).distinct();
+    }
+
+    /** Returns its description, followed by a line for each constant of an enum. A third-party option has none. */
+    List<String> description() {
+        return keyword("description")
+                .asText()
+                .replaceFirst(DERIVED + ".*", "")
+                .lines()
+                .toList();
+    }
+
+    /** Returns its default as YAML, or in words if it is derived. It is empty if the field has none. */
+    String defaultText() {
+        Matcher derived = Pattern.compile(DERIVED + "(.*)\\.")
+                .matcher(keyword("description").asText());
+        if (derived.find()) {
+            return derived.group(1);
+        }
+        JsonNode value = keyword("default");
+        return value.isMissingNode()
+                ? ""
+                : "`" + value.toString().replaceAll("\"([^\"]+)\"", "$1").replaceAll("[:,]", "$0 ") + "`";
+    }
+
+    private JsonNode keyword(String name) {
+        return forms.stream()
+                .filter(form -> form.has(name))
+                .findFirst()
+                .orElse(forms.get(0))
+                .path(name);
+    }
+
+    /** Returns its description, type or fields, allowed values and default, as far as the schema has them. */
     List<String> facts() {
-        return Stream.of(
-                        fact(
-                                "values",
-                                forms.stream()
-                                        .flatMap(form -> JsonNodes.values(form.path("enum")))
-                                        .map(JsonNode::asText)),
-                        fact("fields", members().map(Map.Entry::getKey)),
-                        fact("default", Stream.of(forms.get(0).path("default").asText(""))))
+        // in the schema, a duration is a string with a pattern that lists the units
+        Stream<String> types = forms.stream()
+                .map(form -> form.path("pattern").asText().contains("|ms|")
+                        ? "duration"
+                        : form.path("type").asText())
+                .filter(type -> !type.isEmpty() && members().findAny().isEmpty())
+                .limit(1);
+        return Stream.concat(
+                        description().stream(),
+                        Stream.of(
+                                fact("type", types),
+                                fact("values", description().size() > 1 ? Stream.empty() : values()),
+                                fact("fields", fields()),
+                                fact("default", Stream.of(defaultText()))))
                 .filter(fact -> !fact.endsWith(": "))
                 .toList();
     }

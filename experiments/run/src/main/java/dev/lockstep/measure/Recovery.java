@@ -30,6 +30,9 @@ import java.util.function.Supplier;
  *
  * <p>It is also undecided if the run ends while a backlog drains, or while an operation has used over half of its time, because that
  * one might never succeed. With a bound of 5 s, a wait of 3 s is undecided, and one of 2 s is not.
+ *
+ * <p>The {@code operation-overdue} rule of {@code recovery} and {@code liveness}: an operation stays pending beyond its
+ * deadline.
  */
 public final class Recovery implements Invariant {
 

@@ -27,17 +27,17 @@ import org.jspecify.annotations.Nullable;
  * @param invariants whether the protocol's safety properties are checked after each event
  * @param watchdog the longest allowed time without any progress while a quorum is available; null disables the
  *     {@code progress} check. That check also limits how long each client may go unserved. The limit derives from the
- *     protocol's timeouts, or is this value if it is set and longer
+ *     protocol's timeouts, or is this value if it is set and longer. With {@code auto}, a stall may last 2 minutes
  * @param recovery the time within which an operation must succeed if it is invoked after the last fault has healed;
  *     null for no limit. The check is undecided if a fault never heals, or if more replicas are Byzantine than the
  *     protocol tolerates
  * @param synchronousHop the assumed upper bound, after the last fault has healed, on the time from sending a message
  *     between correct nodes to the end of its handling. Operations must then succeed, and replicas converge, within the
  *     protocol's own bounds. Null disables these checks
- * @param linearizability whether responses are checked for linearizability, regardless of what the protocol claims.
- *     While unset it reads as false, and responses are checked if the protocol claims linearizability
+ * @param linearizability whether responses are checked for linearizability. With {@code auto}, they are checked if the
+ *     protocol claims it, and the accessor returns false
  * @param undecided how an undecided check is treated; if null, it is no violation, but a command exits with 4
- * @param nodeFailures how an exception in a replica or client is treated; null means {@link NodeFailures#VIOLATION}
+ * @param nodeFailures how an exception in a replica or client is treated. Default: {@code VIOLATION}
  * @param restartFailedAfter how long a node that crashed from an exception stays down; null if only a fault restarts
  *     it. Requires {@link NodeFailures#CRASH}
  * @param liveness the check that each client makes progress while a minority may stay faulty; null disables it

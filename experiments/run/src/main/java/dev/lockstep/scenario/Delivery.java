@@ -23,7 +23,7 @@ public record Delivery(
         boolean order,
         @Nullable Duration within) {
 
-    /** The name of the check. */
+    /** The {@code delivery} check: every message that an application has acknowledged is processed. */
     public static final String NAME = "delivery";
 
     /** Validates the fields. */

@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * {@code clients}. With several groups, every name and limit applies to each group.
  *
  * @param faults the kinds of fault that may be generated, by their names in scenario files; empty for all.
- *     {@code trigger}, {@code restart} and {@code heal} only schedule other faults, and need not be listed
+ *     {@code trigger}, {@code restart} and {@code heal} only schedule other faults, and need not be listed. Names are
+ *     exact: {@code crash} does not cover {@code kill}
  * @param except the kinds of fault that are never generated
  * @param nodes the nodes that faults may target; empty for all. A link may fail if either end is listed
  * @param maxDown how many of the named nodes may be down, paused, stalled or without a working disk at once. Link faults

@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param count the number of machines, whose ids start at 0; at least the number of replicas in a group
  * @param cores the number of replicas that can run at the same time on one machine, from 1 to 4096
  * @param placement the machines that hold a replica of every group, by its id within the group; the other replicas use
- *     the remaining machines. Any two lists must be equal or disjoint. Null lets each replica use all machines
+ *     the remaining machines. Any two lists must be equal or disjoint. With {@code {2: [4, 5]}}, replica 2 is on
+ *     machine 4 or 5. Null lets each replica use all machines
  */
 public record Machines(
         int count, @Default("8") int cores, @Nullable SortedMap<Integer, List<Integer>> placement) {

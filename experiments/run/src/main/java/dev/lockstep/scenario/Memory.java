@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * The memory of a replica in virtual time. A replica whose state exceeds the limit is killed, as by the operating system:
  * its process ends, and all its writes survive. Sizes follow a fixed object layout, and do not depend on the JVM.
  *
- * @param limit the largest size of a replica's state; null for no limit
+ * @param limit the largest size of a replica's state; null for no limit. A replica that exceeds it is killed
  * @param restartAfter how long a killed replica stays down; null if only a fault restarts it
  */
 public record Memory(@Nullable ByteSize limit, @Nullable Duration restartAfter) {

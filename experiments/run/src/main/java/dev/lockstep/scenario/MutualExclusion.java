@@ -12,7 +12,7 @@ package dev.lockstep.scenario;
  */
 public record MutualExclusion(String acquired, String released, boolean fencing, String used) {
 
-    /** The name of the check. */
+    /** The {@code mutual-exclusion} check: a lock of an application has at most one holder. */
     public static final String NAME = "mutual-exclusion";
 
     private static final String USED = "used";

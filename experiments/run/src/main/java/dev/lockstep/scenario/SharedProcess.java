@@ -41,7 +41,12 @@ public record SharedProcess(
         Quantities.requireNotNegative("replicaWakeUp", replicaWakeUp);
     }
 
-    /** The CPU time that a thread spends per wake-up and per callback. */
+    /**
+     * The CPU time that a thread spends per wake-up and per callback.
+     *
+     * @param wakeUp the CPU time to sleep and wake up
+     * @param callback the CPU time per callback
+     */
     public record ThreadCosts(Duration wakeUp, Duration callback) {
 
         /**

@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param outstanding the number of operations in flight per client, from 1 to 1,000,000
  * @param thinkTime the time from a completion to the next invocation, sampled each time; negative samples count as 0
- * @param start see {@link Workload#start()}
- * @param stop see {@link Workload#stop()}
- * @param operations the operation mix
+ * @param start when clients start invoking operations. With {@code auto}, the load waits for the cluster
+ * @param stop when clients stop invoking operations, or null to continue until the run ends
+ * @param operations the operation mix, or one of {@code YCSB_A} to {@code YCSB_F}
  * @param joinOver the ramp-up period over which the clients' start times are evenly spread; null to start all clients
  *     at once
  * @param unset internal: whether {@code start} is {@code auto}

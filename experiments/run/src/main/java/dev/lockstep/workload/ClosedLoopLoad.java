@@ -13,6 +13,9 @@ import dev.lockstep.random.Mix;
 /**
  * Drives a {@link ClosedLoop}. With {@link Routing#KEY}, a slot moves to the client that invokes its operation, so only
  * the total number of slots is constant.
+ *
+ * <p>If 1,000 operations per outstanding request fail within 10 ms, the loop waits at least 10 ms after each failure,
+ * until an operation succeeds.
  */
 final class ClosedLoopLoad implements ClientLoad {
 

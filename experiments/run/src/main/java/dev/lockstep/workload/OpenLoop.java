@@ -14,10 +14,11 @@ import org.jspecify.annotations.Nullable;
  * measured from the intended arrival time, which avoids coordinated omission when the system stalls.
  *
  * @param arrivals the arrival process
- * @param rate the offered load in operations per second, divided equally among the clients
- * @param start see {@link Workload#start()}
- * @param stop see {@link Workload#stop()}
- * @param operations the operation mix
+ * @param rate the offered load in operations per second, divided equally among the clients. Default: that of the
+ *     default workload
+ * @param start when clients start invoking operations. With {@code auto}, the load waits for the cluster
+ * @param stop when clients stop invoking operations, or null to continue until the run ends
+ * @param operations the operation mix, or one of {@code YCSB_A} to {@code YCSB_F}
  * @param gaps the distribution of the time between consecutive arrivals of all clients together, scaled so that the mean
  *     load is {@code rate}; it replaces the exponential gaps of Poisson arrivals. Null leaves the gaps to {@code arrivals}
  * @param unset internal: whether {@code start} is {@code auto}

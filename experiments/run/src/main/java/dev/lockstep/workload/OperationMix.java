@@ -14,9 +14,10 @@ import org.jspecify.annotations.Nullable;
  * @param keys the key space and its distribution
  * @param readShare the fraction of operations that are reads, from 0 to 1
  * @param writes the relative weights of the kinds of write
- * @param valueSize the size of a written value; a value is never smaller than its unique text
- * @param preloaded true if every key has a record of {@code valueSize} when the run begins, unless the scenario has its
- *     own {@link Preload}; otherwise null
+ * @param valueSize the size of a written value, or a {@code uniform}, {@code exponential}, {@code logNormal} or
+ *     {@code mixture} distribution. A value is never smaller than its unique text
+ * @param preloaded true if every key has a record of {@code valueSize}, which must be constant, when the run begins;
+ *     otherwise null. The {@code preload} of a scenario replaces these records
  */
 public record OperationMix(
         Keys keys,

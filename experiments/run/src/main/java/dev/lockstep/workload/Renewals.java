@@ -19,9 +19,11 @@ import org.jspecify.annotations.Nullable;
  * @param period the time from a successful renewal until the next is due, and the minimum time between two attempts
  * @param deadline the time that a renewal may take from when it is due, including retries; above {@code period}
  * @param timeout how long a holder waits for one attempt before it retries; null for {@code deadline}
- * @param start see {@link Workload#start()}. The first renewals are spread evenly over one period
- * @param stop see {@link Workload#stop()}
- * @param load another workload that the same clients run from {@code start} to {@code stop} at most, or null
+ * @param start when clients start invoking operations. With {@code auto}, the load waits for the cluster. The first
+ *     renewals are spread evenly over one period
+ * @param stop when clients stop invoking operations, or null to continue until the run ends
+ * @param load another workload that the same clients run from {@code start} to {@code stop} at most, or null. It may
+ *     have phases, but renewals cannot be a phase
  * @param unset internal: whether {@code start} is {@code auto}
  */
 public record Renewals(

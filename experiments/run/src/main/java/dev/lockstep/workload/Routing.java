@@ -11,7 +11,8 @@ public enum Routing {
     KEY,
     /**
      * Each client uses only the keys of its own group, so all groups have the same load however skewed the keys are.
-     * Groups are then independent, and can be simulated in parallel.
+     * Groups are then independent, and can be simulated in parallel. It cannot route traces, inserts, or fewer keys
+     * than groups.
      */
     CLIENT
 }

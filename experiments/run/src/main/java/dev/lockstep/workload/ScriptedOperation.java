@@ -12,13 +12,14 @@ import org.jspecify.annotations.Nullable;
  * One operation of a {@link Script}.
  *
  * @param at the invocation time, relative to the start of the run
- * @param client the zero-based index of the invoking client
+ * @param client the zero-based index of the invoking client. Its node id is this number plus {@code nodes}
  * @param kind the type of operation
- * @param key the key to operate on
+ * @param key the key to operate on. Only the clients of one group may use a key
  * @param value the value that a put, append or compare-and-set writes; otherwise null
  * @param expected the value that a compare-and-set expects; null to expect an absent key, and for other kinds
  * @param size the size of {@code value}, from its string length to 1 GiB; null to use its string length
- * @param server the only server to which the client may connect for a read, if the system is a whole server; null for any
+ * @param server the only server to which the client may connect for a read, if the system is a whole server; null for
+ *     any. The read is checked like any other
  */
 public record ScriptedOperation(
         Duration at,

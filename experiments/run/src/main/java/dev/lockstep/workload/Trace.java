@@ -15,16 +15,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * A workload that replays recorded operations at their timestamps, whether or not earlier ones have completed.
  *
- * @param csv an inline CSV table or the name of a CSV file. A file is read on construction, so that the value is
- *     self-contained and a run does not depend on it. The header must have a time column: {@code at_s} for seconds from
- *     the start of the workload, another unit such as {@code at_ms}, or {@code time}. That column, dates and Unix times
- *     count from the earliest row. Optional columns are {@code client} (zero-based), {@code kind} (get, put, append, delete or cas),
- *     {@code key}, {@code bytes} (the value size) and {@code op_count} (a repeat count).
- *     Missing fields are sampled from {@code operations}, except that
- *     clients are assigned round-robin and a write with only a key is a put. See {@link dev.lockstep.data.Table} for
- *     the accepted formats
- * @param start see {@link Workload#start()}
- * @param stop see {@link Workload#stop()}
+ * @param csv an inline CSV table or the name of a CSV file, which is read on construction so that a run does not depend
+ *     on it. It needs a time column, such as {@code at_s}. Optional columns are {@code client}, {@code kind},
+ *     {@code key}, {@code bytes} and {@code op_count}. Missing fields are sampled from {@code operations}, except that
+ *     clients are assigned round-robin and a write with only a key is a put. Default: one operation at the start
+ * @param start when clients start invoking operations. With {@code auto}, the load waits for the cluster
+ * @param stop when clients stop invoking operations, or null to continue until the run ends
  * @param operations the mix that supplies the fields missing from the trace
  * @param spreadOver the resolution of coarse timestamps: operations with the same time are evenly spaced over this
  *     interval, or up to the next timestamp if that is earlier; null to invoke them at once

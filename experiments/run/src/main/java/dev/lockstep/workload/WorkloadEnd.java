@@ -4,7 +4,12 @@ import dev.lockstep.node.Internal;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Finds the time of a run by which a workload has done all that it describes. */
+/**
+ * Finds the time of a run by which a workload has done all that it describes.
+ *
+ * <p>Phases end with the last one, or at its start if it is steady and never stops. Renewals end with their load. A
+ * steady load ends at its start, or once the overlay of a broadcast has formed.
+ */
 @Internal
 public final class WorkloadEnd {
     /** Waiting for the cluster delays every row of a trace. */

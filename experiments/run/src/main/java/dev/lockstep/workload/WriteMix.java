@@ -8,7 +8,7 @@ package dev.lockstep.workload;
  * @param compareAndSet the weight of conditional writes, which expect the workload's last write to the key, or an
  *     absent key if that was a delete
  * @param delete the weight of writes that remove a key
- * @param insert the weight of writes that create a new key, numbered consecutively from {@link Keys#count()}
+ * @param insert the weight of writes that create a new key, numbered consecutively from {@code keys.count}
  */
 public record WriteMix(double put, double append, double compareAndSet, double delete, double insert) {
 

@@ -42,9 +42,10 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Once the load has ended, every key that was written has a value that follows from the writes: as the last operation of
- * the {@link FinalHistory} if the system claims linearizability, and otherwise from the {@link UnorderedWrites}. Once all
- * faults have healed, the last reads from all servers also agree.
+ * The {@code final-reads} check: once the load has ended, every key that was written has a value that follows from the
+ * writes: as the last operation of the {@linkplain FinalHistory history} if the system claims linearizability, and
+ * otherwise from the {@linkplain UnorderedWrites unordered writes}. Once all faults have healed, the last reads from
+ * all servers also agree.
  *
  * <p>After a violation, another call of {@link #finish} continues with the remaining keys and servers.
  */

@@ -16,7 +16,10 @@ import java.util.Objects;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
-/** No node logs a line that matches one of the patterns. Each pair of pattern and logger is a rule of its own, and a logged exception is its site. */
+/**
+ * The {@code forbidden-log-lines} check: no node logs a line that matches one of the patterns. Each pair of pattern and
+ * logger is a rule of its own, and a logged exception is its site.
+ */
 final class ForbiddenLogLines implements Invariant {
     /** The patterns of each node, by id. */
     private final List<List<LogPattern>> patterns;

@@ -15,6 +15,15 @@ import org.jspecify.annotations.Nullable;
  * that option, and a map adds to it.
  *
  * @param nodes the number of nodes of this kind in each group
+ * @param jars the option of that name for this kind
+ * @param variables the option of that name for this kind
+ * @param mainClass the option of that name for this kind
+ * @param arguments the option of that name for this kind
+ * @param jvmOptions the option of that name for this kind
+ * @param environment the option of that name for this kind
+ * @param properties the option of that name for this kind
+ * @param files the option of that name for this kind
+ * @param resources the option of that name for this kind
  * @param log patterns that apply only to this kind
  * @param address the value of the placeholder {@code ${KIND.address}}
  * @param timeout the time that this kind needs to detect a failure and to recover from it

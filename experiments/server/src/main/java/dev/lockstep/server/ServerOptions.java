@@ -19,20 +19,34 @@ import org.jspecify.annotations.Nullable;
 /**
  * The options of the protocol {@code server}. The page docs/reference/whole-servers.md describes them.
  *
- * @param jars the class path of servers and clients: jars, directories, globs and Maven coordinates
- * @param variables the values of the user's own placeholders
- * @param files the text of each file that is written before a server starts, by path
- * @param resources the name of each class path resource that is copied to every server and client, by path
+ * @param jars the class path of servers and clients: jars, directories, globs and Maven coordinates. It must be
+ *     complete, because a node sees none of Lockstep's libraries. Relative paths are tried next to the scenario file,
+ *     then in the working directory
+ * @param variables the values of the user's own placeholders. Quote decimals such as {@code "3.10"}
+ * @param mainClass the class that starts a server; required
+ * @param arguments the arguments of {@code mainClass}
+ * @param properties the system properties of each server and client
+ * @param files the text of each file that is written before a server starts, by path. An existing file is replaced only
+ *     if an override changes it
+ * @param resources binary files for every server and client. Each path maps to a resource within {@code jars}, as in
+ *     {@code {keys.jks: "${host}.jks"}}
+ * @param client the clients, which must have a {@code className}
+ * @param log regular expressions that are searched for in each log line
  * @param quorum the number of voters needed for progress; 0 means a majority
  * @param finalReads the length of the phase in which every server is read; zero disables it
  * @param preemption the inverse of the probability of a thread switch at each opportunity; 0 for never
- * @param shortTransfers the inverse of the probability that a read or write transfers only a part; 0 for never
+ * @param socketBufferBytes the size of each TCP send and receive buffer
+ * @param shortTransfers the inverse of the probability that a read or non-blocking write transfers only a part; 0 for
+ *     never
  * @param durableNewFiles whether the sync of a new file also guarantees its directory entry
- * @param voters the servers of each group that count towards a quorum; empty means all
+ * @param voters the servers of each group that count towards a quorum; empty means all. They must match the servers'
+ *     own configuration, which is why {@code explore} does not vary the number of nodes
  * @param jvmOptions the options of the JVM of each server and client; null for none
- * @param environment the environment variables of each server and client; null for none
- * @param spinLimit how long a thread may run without waiting; null for the default of the runtime
- * @param kinds the kinds of node by name, in the order of their ids; null if all servers are alike
+ * @param environment the environment variables of each server and client; null for none. {@code JAVA_TOOL_OPTIONS} and
+ *     its relatives are rejected
+ * @param spinLimit how long a thread may run without waiting. Default: 1 s
+ * @param kinds the kinds of node by name, in the order of their ids; null if all servers are alike. A kind can override
+ *     the options of the same name: a list replaces the option, and a map adds to it
  * @param service the kind that clients connect to and that votes; null for the first with an address, or else the first
  */
 @Internal
@@ -87,9 +101,12 @@ public record ServerOptions(
      * The clients.
      *
      * @param className a class that implements {@link ServerClient}
+     * @param settings strings for that class
      * @param bound whether client {@code i} uses only server {@code i mod nodes}
-     * @param timeout the time after which an operation is abandoned
-     * @param connections the maximum number of connections, and so of concurrent operations, of each client
+     * @param timeout the time after which an operation is abandoned. {@code explore} scales faults and deadlines to it,
+     *     so set it above the failover time
+     * @param connections the maximum number of connections, and so of concurrent operations, of each client. A further
+     *     operation waits up to {@code timeout} for a free connection, and its own timeout begins only then
      */
     public record Client(
             String className,
@@ -108,9 +125,10 @@ public record ServerOptions(
     /**
      * Regular expressions that are searched for in each log line.
      *
-     * @param leader matches what a server logs when it becomes the leader; empty if there is no leader
-     * @param forbidden match what no node may log
-     * @param events match the lines that become events, by name; named groups become fields; null for none
+     * @param leader a pattern for what a server logs when it becomes the leader; empty if there is no leader. The
+     *     server that last logged a match is the {@code leader} of faults
+     * @param forbidden patterns that no log line may match
+     * @param events patterns for the lines that become events, by name; named groups become fields; null for none
      */
     public record Log(
             String leader, List<String> forbidden, @Nullable Map<String, String> events) {

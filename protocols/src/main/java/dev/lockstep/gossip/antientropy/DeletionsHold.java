@@ -10,7 +10,7 @@ import java.util.Arrays;
 
 /**
  * Checks that a replica reverts to an older version of a key only after its death certificate for that key has expired,
- * including the dormant phase at a retention site. {@link VersionsAdvance} covers certificates that never expire.
+ * including the dormant phase at a retention site. {@code versions-advance} covers certificates that never expire.
  */
 final class DeletionsHold implements Invariant {
     private final Certificates retention;

@@ -10,7 +10,10 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Holds when all live replicas have the same digest. Writes, crashes and starts are disturbances. */
+/**
+ * The {@code replicas-become-equal} check: eventually, all live replicas have the same digest. Writes, crashes and
+ * starts are disturbances.
+ */
 final class EqualReplicas implements Agreement {
 
     private final long[] digests;

@@ -14,8 +14,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds when, for each key, every live replica has the newest value that survives on any of them, or all have deleted
- * the key. Unlike {@link EqualReplicas}, this does not rely on the replicas' digests.
+ * The {@code newest-write-wins} check: eventually, every live replica has the newest value of each key that survives on
+ * any of them, or all have deleted the key. Unlike {@code replicas-become-equal}, this does not rely on the replicas'
+ * digests.
  */
 final class NewestValues implements Agreement {
     private final ReplicaVersions values;

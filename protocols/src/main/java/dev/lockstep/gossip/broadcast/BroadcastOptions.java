@@ -27,13 +27,14 @@ import org.jspecify.annotations.Nullable;
  * @param fanOut with {@code RUMOR}, the number of peers to which a node forwards a message, sampled from both of its
  *     views; at least 1, and capped at the number of peers that it knows
  * @param views HyParView's view sizes and random walk lengths
- * @param keepAlive the interval at which a node sends keep-alives to its neighbours, removes failed ones and refills
- *     its active view; positive
+ * @param keepAlive the interval at which a node sends keep-alives to its neighbours, removes failed ones, refills its
+ *     active view and requests missing messages again; positive
  * @param patience the failure detection timeout, in keep-alive intervals without a message from the neighbour; at least
  *     2
- * @param graftTimeout with {@code TREE}, how long a node waits for an announced message before it requests it; positive.
- *     Until it is set, it reads as 500 ms, and a run lengthens that on slow links
- * @param joinWindow the interval over which the nodes' initial joins are staggered, in id order; not negative
+ * @param graftTimeout with {@code TREE}, how long a node waits for an announced message before it requests it;
+ *     positive. With {@code auto}, it is log2(n) of the longest round trips, and at least 500 ms
+ * @param joinWindow the interval over which the nodes' initial joins are staggered, in id order; not negative. A node
+ *     repeats its request every {@code keepAlive} until a lower id accepts it. A restarted node joins at once
  * @param retryTimeout how long a client waits for an acknowledgment before it publishes to another node; positive
  * @param graph fixed neighbours that replace HyParView, with its joins, keep-alives and shuffles; null for HyParView
  * @param extra the parameters that a variant of the protocol reads, or null
@@ -190,13 +191,17 @@ public record BroadcastOptions(
 
     /** The strategy by which messages are forwarded. */
     public enum Dissemination {
-        /** Each node forwards a new message to all its neighbours except the sender. */
+        /** Each node forwards a new message to all its neighbours except the sender. Many copies are redundant. */
         FLOOD,
-        /** Each node forwards a new message once, to random members of its active and passive views. */
+        /**
+         * Each node forwards a new message once, to random members of its active and passive views. A few nodes miss
+         * it.
+         */
         RUMOR,
         /**
          * Plumtree: messages are pushed along a spanning tree and announced on all other links, so that a node can
-         * request a message that it missed.
+         * request a message that it missed. It has almost no redundancy, but more hops, and needs repairs after
+         * crashes.
          */
         TREE
     }

@@ -9,7 +9,8 @@ import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds when every live node has a live neighbour, or fewer than two nodes are up. Crashes and starts are disturbances.
+ * The {@code has-neighbours} check: eventually, every live node has a live neighbour, or fewer than two nodes are up.
+ * Crashes and starts are disturbances.
  */
 final class HasNeighbours implements Agreement {
 

@@ -8,7 +8,10 @@ import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Cluster;
 import java.util.BitSet;
 
-/** Holds when no active view contains a node that is down. Crashes and starts are disturbances. */
+/**
+ * The {@code no-dead-neighbours} check: eventually, no active view contains a node that is down. Crashes and starts are
+ * disturbances.
+ */
 @Internal
 public final class LiveNeighbours implements Agreement {
     private final ActiveViews views;

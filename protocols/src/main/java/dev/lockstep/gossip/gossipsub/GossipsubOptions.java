@@ -25,14 +25,19 @@ import org.jspecify.annotations.Nullable;
  * @param heartbeat the interval of mesh maintenance and gossip; positive
  * @param cacheWindows the heartbeats for which a node can answer an IWANT; at least 1
  * @param gossipWindows the heartbeats for which it announces a message; from 0 to {@code cacheWindows}
- * @param seenTtl how long a node at least remembers an id; at least as long as the cache holds a message
+ * @param seenTtl how long a node remembers an id: once to twice this time, and at least as long as the cache holds a
+ *     message. It treats older messages as duplicates
  * @param pruneBackoff how long two nodes keep each other out of their meshes after a PRUNE; positive
  * @param floodPublish whether a publisher also sends its message to the peers outside its mesh
  * @param floodLimit with {@code floodPublish}, the number of receivers up to which it adds such peers; 0 for no limit
- * @param idontwant whether and for which messages a node tells its mesh that it needs no further copy
- * @param validation the time from the first copy of a message until it is delivered and forwarded; not negative
- * @param dials the number of random nodes to which each node keeps a connection; at least 1
- * @param dialInterval the time between the first attempts at two of those connections; not negative
+ * @param idontwant whether and for which messages a node tells its mesh that it needs no further copy. Copies that wait
+ *     at a NIC are still sent
+ * @param validation the time from the first copy of a message until it is delivered and forwarded; not negative. It
+ *     takes no CPU time
+ * @param dials the number of random nodes to which each node keeps a connection; at least 1. A node therefore has about
+ *     twice as many peers
+ * @param dialInterval the time between the first attempts at two of those connections; not negative. Meshes start
+ *     larger if all connect at once
  * @param graph fixed peers instead of random ones, or null
  * @param keepAlive the interval at which a node sends keep-alives to its peers, drops silent ones and dials lost ones; positive
  * @param patience the keep-alive intervals without a message after which a peer is dropped; at least 2

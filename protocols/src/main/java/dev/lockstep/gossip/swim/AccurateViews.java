@@ -9,13 +9,18 @@ import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds when every live member's view is accurate, that is, when the peers it considers absent (dead or departed) are
- * exactly those that are. Crashes, starts, joins and leaves are disturbances. A view change is processed in constant
- * time, and a disturbance in time linear in the number of replicas.
+ * The {@code views-converge} check: eventually, every live member's view is accurate: the peers it considers absent
+ * (dead or departed) are exactly those that are. Crashes, starts, joins and leaves are disturbances. With
+ * {@code reconnectInterval: 0s}, it is undecided if two live members consider each other dead.
  *
  * <p>Members that do not know of each other cannot converge. A restarted member knows only the initial members; if they
  * have all left, it can reach no peer and no peer contacts it. Without reconnection, neither can two members that
  * consider each other absent.
+ *
+ * <p>The deadline, like that of {@link NoSuspects}, restarts when a member first adopts an outdated update that a fault
+ * caused.
+ *
+ * <p>A view change is processed in constant time, and a disturbance in time linear in the number of replicas.
  */
 final class AccurateViews implements Agreement {
 

@@ -8,7 +8,10 @@ import java.util.BitSet;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Holds when every replica that tries to join through a live member has become a member. */
+/**
+ * The {@code joins-complete} check: eventually, every replica that tries to join through a live member has become a
+ * member.
+ */
 final class CompletedJoins implements Agreement {
     private final BitSet members = new BitSet();
 

@@ -6,7 +6,7 @@ import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.ProtocolEvent;
 import java.util.BitSet;
 
-/** Holds when every member that began to leave has departed or crashed. */
+/** The {@code leaves-complete} check: eventually, every member that began to leave has departed or crashed. */
 final class CompletedLeaves implements Agreement {
     private final BitSet leaving = new BitSet();
     private long attempts;

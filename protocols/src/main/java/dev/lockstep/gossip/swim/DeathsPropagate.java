@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * a crashed member dead, half of the live members must agree within as many periods as the retransmit limit (SWIM
  * §4.1). An epidemic needs a fraction of that time, whereas detection by each member's own probes takes up to n
  * periods; in small groups the two are indistinguishable. The deadline is scaled by the maximum local health
- * multiplier, because unhealthy members send less often.
+ * multiplier, because unhealthy members send less often. The check does not run if an update has fewer than log2(n)
+ * transmissions. Its deadline is later while more than {@code piggybackLimit} updates circulate.
  *
  * <p>The check applies only to the member's latest incarnation. The member refuted any earlier one before it crashed;
  * that refutation overrides the death, and another probe is needed to detect the crash.

@@ -8,7 +8,8 @@ import java.time.Duration;
  * speed of dissemination from the probe rate. They count toward an update's retransmit limit, and a member with nothing
  * queued sends none.
  *
- * @param interval the time between a member's gossip rounds; zero disables dedicated gossip
+ * @param interval the time between a member's gossip rounds; zero disables dedicated gossip, so that updates are only
+ *     piggybacked on probes, as in the paper
  * @param fanout the number of members to gossip to per round; at least 1
  * @param toTheDead how long members keep gossiping to a dead member, so that it can refute its death
  */

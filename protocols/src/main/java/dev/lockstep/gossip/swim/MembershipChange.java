@@ -28,7 +28,11 @@ public sealed interface MembershipChange extends AdministrativeAction {
         }
     }
 
-    /** Makes a member leave gracefully. It stops being a member once it has disseminated its departure. */
+    /**
+     * Makes a member leave gracefully. It stops being a member once it has disseminated its departure.
+     *
+     * @param node the leaving member
+     */
     record Leave(int node) implements MembershipChange {
 
         @Override

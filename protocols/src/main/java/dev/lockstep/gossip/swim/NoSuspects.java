@@ -8,8 +8,8 @@ import dev.lockstep.protocol.Cluster;
 import java.util.BitSet;
 
 /**
- * Holds when every suspicion has ended in a refutation or a death. This complements {@link AccurateViews}, which counts a
- * suspect as present.
+ * The {@code suspicions-end} check: eventually, every suspicion has ended in a refutation or a death. This complements
+ * {@code views-converge}, which counts a suspect as present.
  */
 final class NoSuspects implements Agreement {
     private final int[] suspects;

@@ -10,8 +10,8 @@ import java.time.Duration;
 /**
  * Mechanisms that HashiCorp's memberlist and Serf add to SWIM.
  *
- * @param retransmitMultiplier if positive, each member transmits an update
- *     {@code retransmitMultiplier * ceil(log10(n + 1))} times, and {@link SwimOptions#lambda} is ignored
+ * @param retransmitMultiplier if positive, each member transmits an update {@code retransmitMultiplier * ceil(log10(n +
+ *     1))} times, and {@code lambda} is ignored
  * @param pushPullInterval how often a member exchanges its full state with a random peer; zero disables push-pull. The
  *     interval is multiplied by 2 above 32 members, by 3 above 64, and so on
  * @param pushPullTimeout how long a member retransmits before it abandons a push-pull exchange
@@ -84,9 +84,10 @@ public record SwimExtensions(
     /**
      * Options for Serf's user events.
      *
-     * @param enabled whether client writes are broadcast to all members; if not, they fail
+     * @param enabled whether client writes are broadcast to all members; if not, they fail. A write succeeds once a
+     *     member accepts it, and other replicas reject it. Reads fail
      * @param buffer the number of Lamport times for which a member retains events, for deduplication and push-pull;
-     *     older events are dropped
+     *     older events are dropped, and push-pull cannot repair them
      * @param maxBytes the maximum size of a write; larger writes fail
      * @param packetBytes the size up to which a message is filled with events
      */

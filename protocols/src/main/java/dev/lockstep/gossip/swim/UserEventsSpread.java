@@ -17,7 +17,8 @@ import java.util.List;
 /**
  * Checks that every user event reaches the members that were up when it was accepted and stayed up. The deadline
  * follows from push-pull: once all views are accurate, it spreads an event at least as fast as a simple epidemic whose
- * round lasts one interval plus one exchange.
+ * round lasts one interval plus one exchange. The check does not run without push-pull, and is undecided while events
+ * are in flight. It allows about 30 push-pull intervals.
  *
  * <p>Serf loses an event by design if all its holders go down or it leaves the event buffer. Such an event is neither awaited nor counted as examined.
  */

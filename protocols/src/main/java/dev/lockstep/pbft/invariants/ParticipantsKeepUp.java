@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * Checks that retransmission (thesis §5.2) brings a correct replica up to date with the other replicas in its active
  * view, even if messages were lost and no new requests arrive. The check applies only if the primary and a quorum,
  * counting the lagging replica, are correct and active in that view. All clients must also be correct, because a
- * request that only some replicas can authenticate may need a view change.
+ * request that only some replicas can authenticate may need a view change. It does not run with proactive recovery.
  */
 public final class ParticipantsKeepUp implements Invariant {
 

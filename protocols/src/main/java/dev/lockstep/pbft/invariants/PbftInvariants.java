@@ -25,6 +25,9 @@ import java.util.List;
  *
  * <p>The properties apply only to correct nodes, so events from a Byzantine node are ignored until it has recovered.
  * Once more than f replicas have lost their state, checking stops and the result is undecided.
+ *
+ * <p>The {@code pbft-safety} check: all safety properties of PBFT hold after every event. A violation has the name of
+ * its property.
  */
 public final class PbftInvariants implements CompositeInvariant {
 

@@ -19,7 +19,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that a run without faults stays in the normal case: no view change, no state transfer, and no request that needs a timeout.
+ * Checks that a run without faults stays in the normal case: no view change, no state transfer, and no request that
+ * needs a timeout. Each request must take at most five hops.
  *
  * <p>Congestion can cause all of these without a fault. Requests may queue at the primary, a backup discards messages above its high
  * watermark, and a client's next request may displace one that a slow backup still needs. A symptom during congestion therefore ends the

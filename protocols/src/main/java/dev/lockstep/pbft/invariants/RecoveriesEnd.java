@@ -15,7 +15,10 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * Checks that every proactive recovery ends once the system is synchronous and all replicas are up (TOCS §5.3). The recovery point may be many batches ahead, and load delays the recovery request, so each new batch restarts the deadline. The bound does not cover runs with a faulty node.
+ * Checks that every proactive recovery ends once the system is synchronous and all replicas are up (TOCS §5.3). The
+ * recovery point may be many batches ahead, and load delays the recovery request, so each new batch restarts the
+ * deadline. The bound does not cover runs with a node that was Byzantine or lost its state. The deadline begins no
+ * earlier than one {@code recovery.period} after the healing or restart.
  */
 @Internal
 public final class RecoveriesEnd implements Invariant {

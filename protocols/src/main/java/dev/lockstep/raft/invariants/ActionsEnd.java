@@ -23,8 +23,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Checks that every administrative action is completed or rejected once the faults have healed. Catching up a server can take
- * arbitrarily long, so the bound starts again at each sign of progress, and allows for the transfer of the largest snapshot.
+ * Checks that every administrative action is completed or rejected once the faults have healed. Catching up a server
+ * can take arbitrarily long, so the bound starts again at each sign of progress, and allows for the transfer of the
+ * largest snapshot. The check requires pre-vote or stickiness, and no preloaded records.
  */
 @Internal
 public final class ActionsEnd implements Invariant {

@@ -5,7 +5,10 @@ import dev.lockstep.raft.Claim;
 import dev.lockstep.raft.Configuration;
 import dev.lockstep.raft.RaftEvent;
 
-/** Compares each {@link Claim} with the logs. */
+/**
+ * Checks that new followers, new voters and transfer targets store what their leader {@linkplain Claim assumes}, and
+ * that a snapshot has the right configuration.
+ */
 final class ClaimsAreTrue extends RaftInvariant {
 
     private final ReplicaLogs logs;

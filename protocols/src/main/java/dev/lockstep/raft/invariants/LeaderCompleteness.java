@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Leader Completeness: if a log entry is committed in a given term, then it is present in the logs of the leaders for
- * all higher-numbered terms (Figure 3, §5.4).
+ * The {@code leader-completeness} check: if a log entry is committed in a given term, then it is present in the logs of
+ * the leaders for all higher-numbered terms (Figure 3, §5.4). No server without such an entry could be elected.
  */
 final class LeaderCompleteness extends RaftInvariant {
 

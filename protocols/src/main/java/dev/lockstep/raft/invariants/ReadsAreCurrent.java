@@ -6,7 +6,7 @@ import dev.lockstep.raft.RaftEvent;
 
 /**
  * Checks that a read that bypasses the log observes every entry that any server knew to be committed when the read was
- * invoked, and hence every write acknowledged by then (dissertation 6.4).
+ * invoked, and hence every write acknowledged by then (dissertation 6.4). It does not apply to {@code LOCAL_STALE}.
  */
 final class ReadsAreCurrent extends RaftInvariant {
 

@@ -18,8 +18,9 @@ import java.util.Optional;
 import java.util.Queue;
 
 /**
- * Finds a kind of operation that a group never serves, and promptly fails while it serves other kinds. Overload cannot
- * explain that, because no such operation was admitted, and neither can a moderately slow node.
+ * The {@code never-served} rule of {@code progress}: a group never serves one kind of operation, and promptly fails it
+ * while it serves other kinds. Overload cannot explain that, because no such operation was admitted, and neither can a
+ * moderately slow node.
  *
  * <p>The failures must span {@code ProgressCheck.rejectionLimit}. A lone {@code slow} fault with factors up to 10 does not
  * excuse them.

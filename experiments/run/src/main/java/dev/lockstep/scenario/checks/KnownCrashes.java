@@ -31,6 +31,12 @@ import java.util.stream.Stream;
 /**
  * The outages that known failures cause in one run. Each covers its node's group from the crash until the node has restarted and had
  * time to recover. This is an invariant only so that hosts deliver the restarts to it.
+ *
+ * <p>A stall or missed deadline is covered until 15 timeouts after the restart, or a longer deadline of the scenario's
+ * checks, and ends the check that found it. A client's crash covers only that client. For starvation, the crash is an
+ * ordinary fault. A lost message is covered if it was sent during the outage or the grace period before it; that outage
+ * ends with the first delivery after the restart, or a grace period later. An unreadable server counts as a tolerated
+ * exit, or as a stall if another kind of node crashed.
  */
 final class KnownCrashes implements Invariant, PartitionedObserver {
 

@@ -41,8 +41,11 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Samples the size of the nodes' state in virtual time, and fails if a field grows throughout a longer repeat of the run.
- * A sample is taken at the first client event after it is due, so it adds no event to the run.
+ * The {@code leaks} check: no field of a node grows without bound under steady load. Growth must last throughout a
+ * longer repeat of the run.
+ *
+ * <p>Samples the size of the nodes' state in virtual time, and fails if a field grows throughout a longer repeat of the
+ * run. A sample is taken at the first client event after it is due, so it adds no event to the run.
  */
 public final class LeakCheck implements Invariant {
 

@@ -19,7 +19,15 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Decides the {@link LeakCheck} from its samples. Any growth is a suspicion, which repeats of twice and four times the length settle. */
+/**
+ * Decides the {@link LeakCheck} from its samples. Any growth is a suspicion, which repeats of twice and four times the length settle.
+ *
+ * <p>Steady growth fails without a further repeat in a step test, or beyond 256 MiB in total or 2.5 million new objects
+ * in a node. Every field is excused by an unhealed fault in most of the second half of the node's lifetime, by a rise
+ * in pending operations, by 5 % abandoned ones in that half, or by a lifetime of under 1,000 operations. Appends in
+ * that half excuse strings, bytes and values, and new keys up to 3 objects each. Growing storage excuses the fields
+ * that hold or grow with stored records, and with threads every field.
+ */
 final class LeakVerdict {
 
     private static final int MAX_FIELDS = 3;

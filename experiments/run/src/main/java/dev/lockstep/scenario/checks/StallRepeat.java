@@ -28,7 +28,8 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Repeats a run that ends in a wait for longer, until the wait ends or fails {@code progress}.
+ * The {@code stall-persists} rule of {@code progress}: a run that ends in a wait is repeated for longer, and service
+ * does not return in that repeat.
  *
  * <p>The faults heal where the original run ends. Those that the protocol claims to tolerate stay while it owes service in spite of them:
  * restarting a crashed leader would hide a failover that never happens.

@@ -20,6 +20,10 @@ import java.util.Optional;
  * The rate and arrivals of the {@link DefaultWorkload} of one cluster. Runs that are compared share the lowest, so that
  * their differences do not come from the load.
  *
+ * <p>With n replicas per group, the rate is 1,000 per second, or less: 50,000 / n for Raft, rumors and the gossip
+ * stores, 50,000 / n² for PBFT, 10,000 / n for broadcasts and user events, and 7,000 / n for Gossipsub. From 500
+ * replicas, that of Raft and PBFT falls by another factor of n / 500.
+ *
  * @param protocol the name of the protocol
  * @param nodes the replicas of all groups
  * @param groups at least 1

@@ -16,7 +16,12 @@ import java.util.TreeSet;
  */
 final class ThreadStartDetector extends InheritableThreadLocal<ThreadStartDetector> implements AutoCloseable {
 
+    /**
+     * The {@code repeatable} check: no node starts a real thread, and a failure recurs on one thread. Otherwise it is
+     * undecided. Only {@code doctor} tests determinism in general.
+     */
     static final String CHECK = "repeatable";
+
     private static final int MAX_NAMES = 5;
 
     private final Set<String> callSites = new LinkedHashSet<>();

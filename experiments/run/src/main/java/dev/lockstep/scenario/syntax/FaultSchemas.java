@@ -3,6 +3,7 @@ package dev.lockstep.scenario.syntax;
 import static dev.lockstep.scenario.syntax.FaultSyntax.GROUPS;
 import static dev.lockstep.scenario.syntax.FaultSyntax.LASTS;
 import static dev.lockstep.scenario.syntax.FaultSyntax.NODE;
+import static dev.lockstep.scenario.syntax.TypeSchemas.DESCRIPTION;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -34,13 +35,14 @@ final class FaultSchemas {
                         .withArrayProperty("oneOf")
                         .addObject();
                 choice.put("type", "object").put("additionalProperties", false);
-                choice.putObject(PROPERTIES).set(kind.name(), types.of(kind.type()));
+                choice.putObject(PROPERTIES).set(kind.name(), types.ofKind(kind.type()));
                 choice.putArray(REQUIRED).add(kind.name());
             }
         }
         schemas.definition(Trigger.class)
                 .withObjectProperty(PROPERTIES)
-                .set(FaultSyntax.INJECT, listOf(schemas.injectedFault()).put("minItems", 1));
+                .withObjectProperty(FaultSyntax.INJECT)
+                .setAll(listOf(schemas.injectedFault()).put("minItems", 1));
     }
 
     /** Returns the schema of a fault that a trigger can inject, in which {@code at} is optional. */
@@ -63,14 +65,29 @@ final class FaultSchemas {
         ObjectNode properties = schema.withObjectProperty(PROPERTIES);
         String downtime = kind.downtime();
         if (downtime != null) {
-            properties.set(LASTS, properties.get(downtime).deepCopy());
+            properties.set(
+                    LASTS,
+                    properties
+                            .withObjectProperty(downtime)
+                            .deepCopy()
+                            .put(DESCRIPTION, "Another name for `restartAfter`, `takes` or `downtime`.")
+                            .without("default"));
             allowInstead(schema, downtime, List.of(downtime, LASTS));
         }
         for (String field : kind.selectors()) {
             allow(properties, field, FaultTargets.REGION_FIELDS.contains(field) ? regions() : nodes());
+            if (!field.equals(FaultSyntax.NODES) || !kind.components().contains(field)) {
+                properties.withObjectProperty(field).put(DESCRIPTION, "Selects the target. Set only one such field.");
+            }
+        }
+        if (kind.type() != Trigger.class) {
+            properties.withObjectProperty(FaultSyntax.AT).put(DESCRIPTION, "The time since the start of the run.");
         }
         if (kind.acceptsGroup()) {
-            properties.set(FaultTargets.GROUP, types.of(int.class));
+            properties.set(
+                    FaultTargets.GROUP,
+                    types.of(int.class)
+                            .put(DESCRIPTION, "The group to which roles and node ids are relative. Default: 0."));
         }
         allowInstead(schema, NODE, kind.selectors());
         FaultSyntax.NODE_LISTS.stream().filter(properties::has).forEach(field -> allow(properties, field, nodes()));

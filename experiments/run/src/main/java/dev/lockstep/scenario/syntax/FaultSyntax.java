@@ -49,9 +49,9 @@ record FaultSyntax(String name, Class<?> type) {
     /**
      * Repeats a fault. Without {@code times} or {@code until} it repeats until the run ends.
      *
-     * @param every the time from one start to the next
-     * @param times the number of occurrences, including the first
-     * @param until no occurrence starts at or after this time
+     * @param every repeats the fault: the time from one start to the next. Roles are resolved again each time
+     * @param times the number of occurrences, including the first. Default: until the run ends
+     * @param until the time at or after which no occurrence starts
      */
     record Repetition(
             Duration every,
@@ -66,12 +66,13 @@ record FaultSyntax(String name, Class<?> type) {
     }
 
     /**
-     * Restarts nodes one after the other.
+     * Restarts nodes one after the other. Example: {@code rollingRestart: {at: 20s, downtime: 2s, gap: 5s}}.
      *
-     * @param downtime the time from the stop of a node to its restart
+     * @param downtime the time from the stop of a node to its restart; required
      * @param gap the time from that restart to the stop of the next node
+     * @param nodes the nodes, in order; if empty, all replicas. No node restarts twice
      * @param graceful whether nodes get a {@code stop} instead of a {@code crash}
-     * @param disk what a crash does to the disk
+     * @param disk what each crash does to the disk, with {@code graceful: false}
      * @param healthTimeout how long each stop may wait for a healthy cluster, or null to follow a fixed schedule
      */
     record RollingRestart(

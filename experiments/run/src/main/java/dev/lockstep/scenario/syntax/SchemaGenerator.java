@@ -1,10 +1,13 @@
 package dev.lockstep.scenario.syntax;
 
+import static dev.lockstep.scenario.syntax.TypeSchemas.DESCRIPTION;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.DurationDistribution;
+import dev.lockstep.data.JsonNodes;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.preset.Presets;
 import dev.lockstep.protocol.Protocol;
@@ -17,6 +20,8 @@ import dev.lockstep.workload.ClosedLoop;
 import dev.lockstep.workload.OpenLoop;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Derives the JSON Schema (2020-12) of scenario files from the records that they are bound to. */
 public final class SchemaGenerator {
@@ -31,7 +36,17 @@ public final class SchemaGenerator {
 
     /** Derives the schema, with the options of each protocol on the class path. */
     public static JsonNode create() {
-        TypeSchemas types = new TypeSchemas();
+        JsonNode javadoc = JsonNodes.ofResource(SchemaGenerator.class, "javadoc.json");
+        return create(name -> javadoc.path(name).textValue());
+    }
+
+    /**
+     * Derives the schema with other descriptions than those of the resource, which a test generates from the sources.
+     *
+     * @param javadoc returns the text for a binary class name, with {@code #} and a component or constant, if it has any
+     */
+    public static JsonNode create(Function<String, @Nullable String> javadoc) {
+        TypeSchemas types = new TypeSchemas(javadoc);
         ObjectNode schema = JsonNodeFactory.instance.objectNode();
         schema.put("$schema", DIALECT);
         schema.put("title", "Lockstep scenario");
@@ -41,19 +56,26 @@ public final class SchemaGenerator {
         required.addObject().putArray("required").add(PROTOCOL);
         required.addObject().putArray("required").add(Presets.PRESET);
         ObjectNode properties = (ObjectNode) schema.get("properties");
-        ArrayNode names = properties.putObject(PROTOCOL).put("type", "string").putArray("enum");
-        properties.putObject(OPTIONS).put("type", "object");
-        properties.putObject(ADMINISTRATION).put("type", "array");
-        properties.set(ScenarioTree.SEED, types.of(long.class));
+        ArrayNode names = cleared(properties, PROTOCOL).put("type", "string").putArray("enum");
+        cleared(properties, OPTIONS).put("type", "object");
+        cleared(properties, ADMINISTRATION).put("type", "array");
+        properties.set(
+                ScenarioTree.SEED,
+                types.of(long.class).put(DESCRIPTION, "The default of `--seed` for this file. Default: 1."));
         Presets.names()
                 .forEach(properties
                         .putObject(Presets.PRESET)
+                        .put(DESCRIPTION, "The real system to model, instead of a `protocol`.")
                         .put("type", "string")
                         .putArray("enum")::add);
-        ObjectNode settings = properties.putObject(Presets.SETTINGS);
+        ObjectNode settings = properties
+                .putObject(Presets.SETTINGS)
+                .put(DESCRIPTION, "The own settings of the system that `preset` models, or a file with them.");
         ArrayNode forms = settings.putArray("anyOf");
         List.of("object", "array", "string").forEach(type -> forms.addObject().put("type", type));
-        properties.set(Presets.RTT, types.of(Duration.class));
+        properties.set(
+                Presets.RTT,
+                types.of(Duration.class).put(DESCRIPTION, "With a `preset`, the round-trip time between members."));
         MeasuredParts.FIELDS.forEach(field -> properties.set(field, orName(properties.get(field))));
         ArrayNode choices = schema.putArray("allOf");
         for (Protocol<?> protocol : protocols) {
@@ -76,8 +98,18 @@ public final class SchemaGenerator {
     private static void allowShortFields(ObjectNode properties, TypeSchemas types) {
         properties
                 .withObject("/network/properties")
-                .<ObjectNode>set("latency", types.of(DurationDistribution.class).put("description", "One-way delay"))
-                .set("roundTrip", types.of(Duration.class).put("description", "Twice the one-way delay"));
+                .<ObjectNode>set(
+                        "latency",
+                        types.of(DurationDistribution.class)
+                                .put(
+                                        DESCRIPTION,
+                                        "The one-way delay between any two nodes. It is short for `topology.mesh.delay`."))
+                .set(
+                        "roundTrip",
+                        types.of(Duration.class)
+                                .put(
+                                        DESCRIPTION,
+                                        "Twice `latency`, as `ping` reports it. Unlike `rtt`, it also applies to every client."));
         ObjectNode workload = properties.withObjectProperty(ShortFields.WORKLOAD);
         ArrayNode forms = workload.putArray("anyOf");
         forms.addObject().set("$ref", workload.remove("$ref"));
@@ -104,20 +136,24 @@ public final class SchemaGenerator {
         ObjectNode override = definitions.withObject("/NodeOverride/properties");
         ObjectNode nodes = JsonTrees.emptyObject().put("type", "array");
         nodes.set("items", orName(JsonTrees.emptyObject().put("type", "integer")));
-        override.set("nodes", orName(nodes));
+        cleared(override, "nodes").setAll(orName(nodes));
         if (definitions.at("/KindOptions/properties") instanceof ObjectNode kind) {
-            kind.putObject(KindExpansion.INCLUDE).put("type", "string");
+            kind.putObject(KindExpansion.INCLUDE)
+                    .put("type", "string")
+                    .put(
+                            DESCRIPTION,
+                            "`zookeeper`, `kafka`, or a YAML file with a kind's fields, which its own override.");
         }
     }
 
     private static void widenOverride(ObjectNode override) {
         ObjectNode properties = override.withObjectProperty("properties");
-        properties.putObject(Presets.SETTINGS).put("type", "object");
         ArrayNode targets = override.putArray("oneOf");
         targets.addObject().set("required", override.remove("required"));
         for (String selector : Layout.SELECTORS) {
             ArrayNode types = properties
                     .putObject(selector)
+                    .put(DESCRIPTION, "Selects the replicas by their location, instead of `nodes`.")
                     .putArray("type")
                     .add("string")
                     .add("array");
@@ -147,6 +183,11 @@ public final class SchemaGenerator {
             priorities.putArray("type").add("array").add("object");
             priorities.putObject("additionalProperties").put("type", "integer");
         }
+    }
+
+    /** Removes all but the description from the schema of a field, and returns it. */
+    private static ObjectNode cleared(ObjectNode properties, String field) {
+        return properties.withObjectProperty(field).retain(DESCRIPTION);
     }
 
     private static ObjectNode orName(JsonNode part) {
