@@ -11,7 +11,7 @@ import dev.lockstep.results.Frame;
 import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.ExperimentSession;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.store.AtomicFiles;
+import dev.lockstep.store.EarlierResults;
 import dev.lockstep.sweep.ArmGrid;
 import dev.lockstep.sweep.Measured;
 import dev.lockstep.views.chart.DataCharts;
@@ -135,8 +135,8 @@ public final class RaftFigure16 implements CatalogEntry {
     }
 
     private static void write(Path folder, Figure16Report report, Map<Graph, List<Frame.Row>> graphs) {
-        AtomicFiles.write(
-                folder.resolve("figure-16.json"), LockstepMapper.json().write(report) + "\n");
+        EarlierResults.replace(
+                folder.resolve("figure-16.json"), LockstepMapper.json().write(report) + "\n", System.err::println);
         graphs.forEach((graph, rows) -> {
             Frame table = Frame.of(List.of(ArmGrid.ARM, Frame.SEED), List.of(WITHOUT_LEADER), rows);
             new Figure(DataCharts.cumulative(table, table.metrics()))

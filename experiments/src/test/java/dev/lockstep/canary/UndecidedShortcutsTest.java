@@ -6,6 +6,8 @@ import dev.lockstep.cli.ExitCode;
 import dev.lockstep.cli.Lockstep;
 import dev.lockstep.results.Frame;
 import dev.lockstep.runlog.RunValues;
+import dev.lockstep.scenario.CatalogEntry;
+import dev.lockstep.scenario.ExperimentSession;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.RunResult;
@@ -21,6 +23,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -157,6 +160,60 @@ class UndecidedShortcutsTest {
         assertThat(StoredFrames.read(directory.resolve("a"), List.of()).rows())
                 .extracting(Frame.Row::verdict)
                 .containsOnly(cause.isEmpty() ? "" : RunValues.UNDECIDED);
+        List<String> cells = Files.readAllLines(directory.resolve("a/cells.csv"));
+        int column = List.of(cells.get(0).split(",", -1)).indexOf("undecided");
+        assertThat(cells.get(1).split(",", -1)[column]).isEqualTo(cause.isEmpty() ? "0" : "2");
+    }
+
+    @Test
+    void storedRunsWithoutChecksHaveNotPassed() throws IOException {
+        write(RAFT);
+        run(ExitCode.HELD, "sweep ~/s.yaml --seeds=2 --out=~/on");
+        write(RAFT + "checks: {invariants: false, linearizability: false, watchdog: null}");
+        run(ExitCode.HELD, "sweep ~/s.yaml --seeds=2 --out=~/off");
+
+        assertThat(run(ExitCode.HELD, "compare --stored ~/off ~/off --json"))
+                .contains("\"status\":\"WAIVED", "\"passed\":0", "\"notRun\":4");
+        assertThat(run(ExitCode.HELD, "compare --stored ~/on ~/off"))
+                .contains("nothing was checked in 2 of 4 stored runs");
+    }
+
+    /** Simulates by itself, and discards the verdict. */
+    public static final class OwnRuns implements CatalogEntry {
+
+        @Override
+        public String name() {
+            return "own-runs";
+        }
+
+        @Override
+        public String description() {
+            return "prints a number";
+        }
+
+        @Override
+        public Scenario scenario() {
+            return ScenarioTree.parse(RAFT).bind();
+        }
+
+        @Override
+        public void run(ExperimentSession session) {
+            long events = Runner.run(session.scenario(), session.seed()).events();
+            if (session.isJson()) {
+                session.printJson(Map.of("events", events));
+            } else {
+                session.out().println(events);
+            }
+        }
+    }
+
+    @Test
+    void anExperimentThatGivesItsSessionNoRunIsUndecided() {
+        String command = "run " + OwnRuns.class.getName();
+
+        assertThat(run(ExitCode.UNDECIDED, command)).contains("nothing was checked");
+        assertThat(run(ExitCode.UNDECIDED, command + " --json")).contains("\"status\":\"UNDECIDED");
+        run(ExitCode.HELD, command + " --set=checks.undecided=REPORT");
     }
 
     @Test

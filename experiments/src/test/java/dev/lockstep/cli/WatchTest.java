@@ -36,6 +36,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each test scripts what happens between two polls, so no test depends on time. */
 @Tag("ci")
@@ -131,6 +133,17 @@ class WatchTest {
         assertThat(err.toString(UTF_8))
                 .contains("watching " + scenario + ", " + trace + " (")
                 .doesNotContain("run 5");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1", "2"})
+    void anEditAddsNoCopyOfTheResults(String seeds) throws IOException {
+        Path results = directory.resolve("results");
+        save(() -> Files.writeString(scenario, "{protocol: raft, nodes: 5, duration: 3s, workload: {rate: 9}}"));
+
+        watch(scenario.toString(), "--seeds", seeds, "--out", results.toString());
+        assertThat(results()).hasSize(2);
+        assertThat(results.resolve("earlier-1")).doesNotExist();
     }
 
     @Test

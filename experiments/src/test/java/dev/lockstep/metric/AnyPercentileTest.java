@@ -90,7 +90,7 @@ class AnyPercentileTest {
                         .threshold("latency.p99.5 < 1h")
                         .run()
                         .assertPassed())
-                .hasMessageContainingAll("CROSSED", "above");
+                .hasMessageContainingAll("CROSSED", "above", "unserved");
     }
 
     @Test

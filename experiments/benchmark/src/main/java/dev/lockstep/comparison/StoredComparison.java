@@ -15,6 +15,7 @@ import dev.lockstep.store.ScenarioIdentity;
 import dev.lockstep.sweep.Axis;
 import dev.lockstep.sweep.FitSweep;
 import dev.lockstep.sweep.Measured;
+import dev.lockstep.sweep.StoredNotes;
 import dev.lockstep.sweep.StoredRun;
 import dev.lockstep.sweep.StoredSweep;
 import java.nio.file.Path;
@@ -50,6 +51,7 @@ public final class StoredComparison {
     private int same;
     private int runs;
     private int undecided;
+    private long unchecked;
     private boolean hasOpenRuns;
     private boolean isComplete = true;
     private final List<StoredRun> failedRuns = new ArrayList<>();
@@ -78,6 +80,8 @@ public final class StoredComparison {
         noteExcluded(other, inOther.size());
         noteUndecided(firstFolder, inFirst.values(), first::scenario);
         noteUndecided(otherFolder, inOther.values(), other::scenario);
+        countUnchecked(firstFolder, first.stored(), inFirst.values());
+        countUnchecked(otherFolder, other.stored(), inOther.values());
         noteFailed(firstFolder, inFirst.values());
         noteFailed(otherFolder, inOther.values());
         FitSweep.storedIn(firstFolder).ifPresent(this::noteFits);
@@ -161,10 +165,11 @@ public final class StoredComparison {
         return undecided;
     }
 
-    /** Returns the number of runs in both sweeps by status. The outcomes of single checks are not stored. */
+    /** Returns the number of runs in both sweeps by status. It omits the outcomes of single checks. */
     @Internal
     public CheckSummary checks() {
-        return CheckSummary.ofCounts(runs, failedRuns.size(), undecided);
+        long passed = runs - failedRuns.size() - undecided - unchecked;
+        return new CheckSummary(new CheckSummary.Counts(passed, failedRuns.size(), undecided, unchecked), List.of());
     }
 
     /** Returns whether both sweeps have all their runs. */
@@ -239,7 +244,16 @@ public final class StoredComparison {
         List<StoredRun> runs = sweep.readRuns(folder);
         noteIncomplete(folder, sweep, runs.size());
         noteUndecided(folder, runs, run -> sweep.scenario());
+        countUnchecked(folder, runs, runs);
         noteFailed(folder, runs);
+    }
+
+    /** A run that examined nothing despite an enabled check already counts as undecided. */
+    private void countUnchecked(Path folder, List<StoredRun> all, Collection<StoredRun> counted) {
+        unchecked += counted.stream()
+                .filter(StoredNotes.unchecked(folder, all)::contains)
+                .filter(run -> run.held() && run.undecided().isEmpty())
+                .count();
     }
 
     private void noteFailed(Path folder, Collection<StoredRun> runs) {

@@ -15,7 +15,8 @@ import java.util.Optional;
  * @param violations the number of runs in which a check failed
  * @param measures the estimate of each metric that every run has, by name, in the order of {@link RunFigures}; empty if a check
  *     failed
- * @param undecided the number of runs with an undecided check and no failed check
+ * @param undecided the number of runs without a failed check that have an undecided one, examined nothing, or have a fault whose role
+ *     stayed vacant
  * @param coverage internal: the number of runs that have each metric and no failed check
  */
 public record CellResult(

@@ -366,6 +366,7 @@ final class Threshold {
             return (isMet() ? "met: " : "CROSSED: ")
                     + value
                     + (window == null || worstRun == null ? "" : " in the worst window")
+                    + whyUnbounded()
                     + hint;
         }
         String missing = this.missing == 0
@@ -376,7 +377,18 @@ final class Threshold {
                         ? (runs == 1 ? "met in " : "met in all ") + NumberFormats.counted(runs, "run")
                         : "CROSSED in " + violations + " of " + NumberFormats.counted(runs, "run") + missing)
                 + worst
+                + whyUnbounded()
                 + hint;
+    }
+
+    /** Explains how a value such as {@code above 10 s} can cross {@code < 60s}. */
+    private String whyUnbounded() {
+        if (!isWorstLowerBound || worstGraded == worst) {
+            return "";
+        }
+        String cause =
+                metric().matches(".*[lL]atency.*") ? "some requests went unserved" : "this is only a lower bound";
+        return "; " + cause + ", so the true value may exceed any limit";
     }
 
     ThresholdMeasure measure() {

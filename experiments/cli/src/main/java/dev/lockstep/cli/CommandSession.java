@@ -410,6 +410,11 @@ public final class CommandSession {
         watched = run;
     }
 
+    /** Returns whether this is a run of {@code --watch}, whose arguments lack that option. */
+    public boolean isWatched() {
+        return watched != null;
+    }
+
     /** Under {@code --watch}, checks that the resolved scenario can be watched. Otherwise does nothing. */
     public void requireWatchable(Scenario scenario) {
         if (watched != null) {

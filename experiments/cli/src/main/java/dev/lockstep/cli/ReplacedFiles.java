@@ -4,6 +4,7 @@ import dev.lockstep.data.InputFiles;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.node.Internal;
 import dev.lockstep.recording.HistoryFiles;
+import dev.lockstep.runner.RealFiles;
 import dev.lockstep.store.AtomicFiles;
 import java.io.File;
 import java.io.IOException;
@@ -106,7 +107,7 @@ public final class ReplacedFiles {
     private static List<String> filesOfOut(String command) {
         return switch (command) {
             case "run" -> List.of("run.json", "history.jsonl", "history.edn");
-            case "real", "predict" -> List.of("run.json", "resources.csv", "pauses.yaml");
+            case "real", "predict" -> RealFiles.NAMES;
             case "export" -> List.of("");
             default -> List.of();
         };

@@ -44,8 +44,7 @@ public final class HistoryFiles {
      * @throws dev.lockstep.data.InvalidInputException if a file cannot be written
      */
     public static @Nullable String write(Path folder, History<Operation, Outcome> history, InitialRecords records) {
-        List<Entry<Operation, Outcome>> entries = history.entries();
-        if (entries.isEmpty() || !(entries.get(0).operation() instanceof KeyValueOperation)) {
+        if (!hasKeyValueOperations(history)) {
             return null;
         }
         long characters = HistoryLines.charactersRead(history);
@@ -60,6 +59,15 @@ public final class HistoryFiles {
                 writer -> (index, timeNanos, process, ended, operation) ->
                         edn(writer, index, timeNanos, process, ended, operation));
         return null;
+    }
+
+    /** Returns whether {@link #write} writes the files of a history. */
+    public static boolean areWritten(History<Operation, Outcome> history) {
+        return hasKeyValueOperations(history) && HistoryLines.charactersRead(history) <= MAX_CHARACTERS;
+    }
+
+    private static boolean hasKeyValueOperations(History<Operation, Outcome> history) {
+        return !history.entries().isEmpty() && history.entries().get(0).operation() instanceof KeyValueOperation;
     }
 
     private interface Form {

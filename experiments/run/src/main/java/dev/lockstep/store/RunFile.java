@@ -1,9 +1,11 @@
 package dev.lockstep.store;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.fault.FaultPlan;
+import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.CheckpointText;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.RunResult;
@@ -41,7 +43,10 @@ public record RunFile(
         implements RecordedRun {
 
     private static final FileFormat FORMAT = new FileFormat("lockstep-run", 1, Migrations.RUN);
-    private static final String NAME = "run.json";
+
+    /** The name of the file. */
+    @Internal
+    public static final String NAME = "run.json";
 
     /** Returns the run file for a finished run. */
     public static RunFile of(Run run, RunResult result) {
@@ -76,6 +81,25 @@ public record RunFile(
         Path file = directory.resolve(NAME);
         AtomicFiles.write(file, ProjectPaths.json(this, file.resolveSibling("")));
         return file;
+    }
+
+    /** Returns whether a directory has this run already, with the same result except for the time that it took. */
+    @Internal
+    public boolean isIn(Path directory) {
+        try {
+            return withoutTimes(AtomicFiles.read(directory.resolve(NAME)))
+                    .equals(withoutTimes(ProjectPaths.json(this, directory)));
+        } catch (InvalidInputException unreadable) {
+            return false;
+        }
+    }
+
+    private static JsonNode withoutTimes(String json) {
+        JsonNode tree = LockstepMapper.json().readTree(json);
+        if (tree.path("result") instanceof ObjectNode fields) {
+            fields.remove(List.of("wallSeconds", "cpuSeconds"));
+        }
+        return tree;
     }
 
     @Override

@@ -115,18 +115,25 @@ class ManyRunsTest {
         assertThat(stopped.path("runs").longValue())
                 .isEqualTo(stopped.path("failedSeed").longValue())
                 .isLessThan(12);
+        assertThat(stopped.required("complete").booleanValue()).isFalse();
+        assertThat(all.required("complete").booleanValue()).isTrue();
         assertThat(again.exitCode).isOne();
         assertThat(again.json().path("fingerprint")).isEqualTo(stopped.path("fingerprint"));
         assertThat(all.path("runs").intValue()).isEqualTo(12);
     }
 
     @Test
-    void trialsReplaceEndedTrialsButNoSweep() {
+    void trialsSupersedeTrialsButNoSweep() {
         assertThat(execute("run ~few.yaml --seeds 1..2 --out ~out").exitCode).isZero();
         assertThat(execute("run ~few.yaml --seeds 1..3 --set nodse=2 --out ~out").exitCode)
                 .isEqualTo(2);
         assertThat(directory.resolve("out/runs.csv")).content().hasLineCount(3);
         assertThat(execute("run ~few.yaml --seeds 1..3 --out ~out").exitCode).isZero();
+        assertThat(execute("compare --stored ~out/earlier-1 ~out --json")
+                        .json()
+                        .path("pairs")
+                        .intValue())
+                .isEqualTo(2);
         assertThat(execute("sweep ~few.yaml --seeds 1..3 --out ~out --resume").exitCode)
                 .isZero();
 

@@ -5,6 +5,7 @@ import dev.lockstep.calibration.fit.FitResult;
 import dev.lockstep.calibration.input.Measurements;
 import dev.lockstep.data.InputFiles;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.store.EarlierResults;
 import dev.lockstep.study.calibration.FitReport;
 import dev.lockstep.views.OutcomeText;
 import java.nio.file.Path;
@@ -56,10 +57,13 @@ public final class CostFit {
         return result.warnings();
     }
 
-    /** Writes the cost file. A scenario can refer to it if its name ends in {@code .yaml}. */
+    /**
+     * Writes the cost file. A scenario can refer to it if its name ends in {@code .yaml}. An existing file with other content is first
+     * copied to a directory {@code earlier-N} next to it.
+     */
     public void write(Path file) {
         InputFiles.requireKeptByModel(file);
-        result.write(file);
+        EarlierResults.replace(file, result.costFile(), System.err::println);
     }
 
     /** Returns the report that the command prints. */

@@ -16,6 +16,7 @@ import dev.lockstep.runlog.RunValues;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.checks.RunChecks;
+import dev.lockstep.scenario.results.OpenRuns;
 import dev.lockstep.study.diagnosis.DiagnosisReport;
 import dev.lockstep.sweep.ArmGrid;
 import dev.lockstep.sweep.Cell;
@@ -193,7 +194,7 @@ public final class DiagnosisTask implements StudyTask {
                     values.add(
                             run.cell(),
                             run.result(),
-                            RunValues.verdict(run.result().status()));
+                            RunValues.verdict(OpenRuns.status(run.cell().scenario(), run.result())));
                 });
         diagnosis = analysis.diagnosis();
         return result;

@@ -14,11 +14,15 @@ import dev.lockstep.study.real.ResourceLines;
 import dev.lockstep.sweep.Cell;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the files of runs in real time, for {@code --out} and {@code saveTo}. */
 public final class RealFiles {
+    /** The files of one run. */
+    public static final List<String> NAMES = List.of("run.json", "resources.csv", "pauses.yaml");
+
     private RealFiles() {}
 
     /** The {@code run.json} of a run that has not been simulated yet. */

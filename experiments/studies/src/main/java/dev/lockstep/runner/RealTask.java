@@ -15,6 +15,7 @@ import dev.lockstep.scenario.Prediction;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.real.RealTimeLock;
+import dev.lockstep.store.EarlierResults;
 import dev.lockstep.study.Frames;
 import dev.lockstep.study.real.RealOutcome;
 import dev.lockstep.sweep.Cell;
@@ -124,7 +125,10 @@ public final class RealTask implements StudyTask {
         if (directory == null) {
             runAlone(log, entry);
         } else {
-            var unused = entry.locking(directory, lock -> runAlone(log, entry));
+            var unused = entry.locking(directory, lock -> {
+                EarlierResults.copy(lock.directory(), plan.runs() == 1 ? RealFiles.NAMES : List.of(), entry::status);
+                return runAlone(log, entry);
+            });
         }
         if (cells.isEmpty()) {
             throwAnyError();

@@ -14,6 +14,7 @@ import dev.lockstep.runlog.RunValues;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.notes.RunNote;
+import dev.lockstep.scenario.results.OpenRuns;
 import dev.lockstep.store.Arguments;
 import dev.lockstep.study.FitRangeReport;
 import dev.lockstep.study.Frames;
@@ -220,7 +221,10 @@ public final class SweepTask implements StudyTask {
         if (entry.needsTable()) {
             RunResult ended = run.result();
             boolean isInvalid = ended.caveats().stream().anyMatch(note -> note.kind() == RunNote.Kind.INVALID_TIMINGS);
-            values.add(run.cell(), ended, RunValues.verdict(ended.status(), isInvalid, all));
+            values.add(
+                    run.cell(),
+                    ended,
+                    RunValues.verdict(OpenRuns.status(run.cell().scenario(), ended), isInvalid, all));
         }
     }
 
@@ -230,7 +234,7 @@ public final class SweepTask implements StudyTask {
             return execute(sink, entry);
         }
         return entry.locking(out, lock -> {
-            SweepFolder.prepare(lock, trials != null, isResumed);
+            SweepFolder.prepare(lock, trials != null, isResumed, entry::status);
             try (SweepFolder files = fits.open(lock, isResumed, entry::status)) {
                 SweepSink saving = files.saving(execution, isResumed, entry::status, sink);
                 ShardThresholds.write(

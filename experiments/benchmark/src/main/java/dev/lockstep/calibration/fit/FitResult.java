@@ -3,9 +3,7 @@ package dev.lockstep.calibration.fit;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.scenario.FittedCosts;
 import dev.lockstep.scenario.syntax.FormatHeader;
-import dev.lockstep.store.AtomicFiles;
 import dev.lockstep.store.LockstepVersion;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 import org.apache.commons.math3.stat.StatUtils;
@@ -69,9 +67,8 @@ public record FitResult(
         return model.measuredSizes() == null || model.measuredSizes().contains(benchmark.valueBytes());
     }
 
-    /** Writes the cost file. */
-    public void write(Path file) {
-        AtomicFiles.write(
-                file, LockstepMapper.yaml().write(FormatHeader.COSTS.prependTo(model, LockstepVersion.current())));
+    /** Returns the text of the cost file. */
+    public String costFile() {
+        return LockstepMapper.yaml().write(FormatHeader.COSTS.prependTo(model, LockstepVersion.current()));
     }
 }

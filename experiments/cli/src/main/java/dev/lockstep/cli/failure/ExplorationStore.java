@@ -15,12 +15,11 @@ import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.shrink.LastingReplay;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.store.CapsuleFiles;
+import dev.lockstep.store.EarlierResults;
 import dev.lockstep.store.LockstepVersion;
 import dev.lockstep.sweep.SweepFolder;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -36,8 +35,6 @@ import org.jspecify.annotations.Nullable;
 final class ExplorationStore {
 
     private static final long SAVE_INTERVAL_NANOS = 2_000_000_000L;
-
-    private static final String ARCHIVE_PREFIX = "earlier-";
 
     private final HuntPlan plan;
     private final int revision;
@@ -109,23 +106,12 @@ final class ExplorationStore {
     /** Copies the files that a new start may overwrite to a new subdirectory, and returns that. */
     private Path archive(HuntFile saved) {
         Path hunt = Objects.requireNonNull(file);
-        List<Path> results = new ArrayList<>(List.of(hunt, CoverageFile.nextTo(hunt)));
-        saved.findings().forEach(found -> results.add(folder.resolve(found.capsule())));
-        int number = 1;
-        while (Files.exists(folder.resolve(ARCHIVE_PREFIX + number))) {
-            number++;
-        }
-        Path archive = folder.resolve(ARCHIVE_PREFIX + number);
-        try {
-            Files.createDirectory(archive);
-            for (Path result : results.stream().filter(Files::exists).distinct().toList()) {
-                Files.copy(result, archive.resolve(result.getFileName()));
-                archived.add(result);
-            }
-        } catch (IOException e) {
-            throw new InvalidInputException("cannot copy the saved results to " + archive + ": " + e.getMessage(), e);
-        }
-        return archive;
+        List<String> names = Stream.concat(
+                        Stream.of(hunt, CoverageFile.nextTo(hunt)).map(own -> String.valueOf(own.getFileName())),
+                        saved.findings().stream().map(Found::capsule))
+                .toList();
+        names.stream().map(folder::resolve).filter(Files::exists).forEach(archived::add);
+        return EarlierResults.copy(folder, names).orElseThrow();
     }
 
     private static boolean recurs(Finding finding) {

@@ -31,7 +31,7 @@ import dev.lockstep.scenario.RunFailedException;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.scenario.syntax.FormatHeader;
-import dev.lockstep.store.AtomicFiles;
+import dev.lockstep.store.EarlierResults;
 import dev.lockstep.store.LockstepVersion;
 import dev.lockstep.study.calibration.CalibrationReport;
 import dev.lockstep.study.calibration.FitReport;
@@ -207,8 +207,7 @@ public final class CalibrateCommand extends Subcommand {
         FitResult result = session.watchingInterrupt(
                 () -> CostFitter.fit(base, measured, this::printStep, session::isInterrupted));
         print(FitReport.of(result));
-        result.write(file);
-        printModel(model, file);
+        save(model, file, result.costFile());
     }
 
     private void measureThisMachine() {
@@ -237,10 +236,10 @@ public final class CalibrateCommand extends Subcommand {
             throw RealSession.explained(e);
         }
         print(CalibrationReport.of(calibration));
-        AtomicFiles.write(
+        save(
+                model,
                 file,
                 LockstepMapper.yaml().write(FormatHeader.COSTS.prependTo(calibration, LockstepVersion.current())));
-        printModel(model, file);
     }
 
     private void print(Outcome outcome) {
@@ -262,7 +261,8 @@ public final class CalibrateCommand extends Subcommand {
         session.err().println("calibrating: " + step);
     }
 
-    private void printModel(String model, Path file) {
+    private void save(String model, Path file, String text) {
+        EarlierResults.replace(file, text, session.messages()::println);
         session.messages().println("model        " + file + "; use it in a scenario with 'costs: " + model + "'");
     }
 

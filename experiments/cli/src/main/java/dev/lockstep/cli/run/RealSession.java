@@ -30,6 +30,7 @@ import dev.lockstep.scenario.progress.ConsoleProgress;
 import dev.lockstep.scenario.real.Instruments;
 import dev.lockstep.scenario.real.ResourceValues;
 import dev.lockstep.scenario.real.WarmUp;
+import dev.lockstep.store.EarlierResults;
 import dev.lockstep.study.real.RealOutcome;
 import dev.lockstep.sweep.JitSettling;
 import dev.lockstep.sweep.RealCell;
@@ -174,6 +175,9 @@ final class RealSession {
         if (session.isJson()) {
             session.notes(List.of(onThreads));
             notes.forEach(session.messages()::println);
+        }
+        if (input.out != null) {
+            EarlierResults.copy(input.out, RealFiles.NAMES, session.err()::println);
         }
         Comparison comparison = compare(metrics);
         if (comparison == null) {

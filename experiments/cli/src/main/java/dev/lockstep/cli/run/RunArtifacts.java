@@ -10,6 +10,7 @@ import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.store.Capsule;
+import dev.lockstep.store.EarlierResults;
 import dev.lockstep.store.RunFile;
 import dev.lockstep.sweep.Redaction;
 import dev.lockstep.threshold.Thresholds;
@@ -27,11 +28,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class RunArtifacts {
 
+    /** The files of the main run. */
+    static final List<String> FILES = List.of(RunFile.NAME, HistoryFiles.JSON_LINES, HistoryFiles.EDN);
+
     private final @Nullable Path folder;
     private final Recorder recorder;
     private final Map<String, String> parameters;
     private final List<Path> capsules = new ArrayList<>();
     private boolean isPropertyViolated;
+    private boolean mayOverwrite;
     private final PrintStream notes;
     private @Nullable HistoryRecorder operations;
     private @Nullable Shown shown;
@@ -72,6 +77,11 @@ final class RunArtifacts {
         return folder;
     }
 
+    /** Declares that the files of the main run, if they exist, are this command's own. */
+    void mayOverwrite(boolean areOwn) {
+        mayOverwrite = areOwn;
+    }
+
     /** Returns the capsules written so far. */
     List<Path> capsules() {
         return capsules;
@@ -92,7 +102,17 @@ final class RunArtifacts {
     /** Writes only the files of {@code --out}: an interrupted run cannot be replayed to its end, and would distort trends. */
     void savePartial(Run run, RunResult result) {
         if (folder != null) {
-            RunFile.of(run, result).write(folder);
+            RunFile file = RunFile.of(run, result);
+            if (!mayOverwrite && !file.isIn(folder)) {
+                EarlierResults.copy(folder, FILES, notes::println);
+                if (operations == null || !HistoryFiles.areWritten(operations.history())) {
+                    // it would be taken for the history of this run
+                    folder.resolve(HistoryFiles.JSON_LINES).toFile().delete();
+                    folder.resolve(HistoryFiles.EDN).toFile().delete();
+                }
+            }
+            mayOverwrite = true;
+            file.write(folder);
             String problem = operations == null
                     ? null
                     : HistoryFiles.write(

@@ -27,6 +27,7 @@ import dev.lockstep.scenario.engine.EarlyWarnings;
 import dev.lockstep.scenario.settings.ExperimentParameters;
 import dev.lockstep.shrink.ShrunkFiles;
 import dev.lockstep.store.Arguments;
+import dev.lockstep.store.EarlierResults;
 import dev.lockstep.sweep.FailedRun;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.threshold.Thresholds;
@@ -111,6 +112,10 @@ public final class RunCommand extends Subcommand implements Watchable {
             throw new InvalidInputException("--shrink could overwrite the watched file " + scenario
                     + ": rename it, or give another directory with --out");
         }
+        if (out != null) {
+            // once, because a copy for each edit would fill the disk
+            EarlierResults.copy(out, RunArtifacts.FILES, session.err()::println);
+        }
     }
 
     private void validateOptions() {
@@ -178,6 +183,7 @@ public final class RunCommand extends Subcommand implements Watchable {
         session.claimOutput(out);
         RunArtifacts artifacts = new RunArtifacts(
                 out, session.startRecording(changed.name(), seeds.count()), inputs.assignments(), session.err());
+        artifacts.mayOverwrite(session.isWatched());
         TerminalSession experiment = new TerminalSession(session, changed, parameters, seeds, artifacts, bounds);
         experiment.reportHeapCauseTo(memoryCause);
         Optional.ofNullable(inputs.parallel()).ifPresent(experiment::parallel);
@@ -220,10 +226,10 @@ public final class RunCommand extends Subcommand implements Watchable {
                 Objects.requireNonNullElse(inputs.out(), Path.of("")),
                 (run, alert) -> alerts.print(alert, ", with seed " + run.seed()),
                 this::repeat);
-        // an abandoned round of --watch would leave an unfinished sweep in the way of the next
+        // each round of --watch would add a copy of the earlier runs
         return new GridRun(inputs, grid, session)
                 .seeds(seeds)
-                .asTrials(series, !watch)
+                .asTrials(series, !session.isWatched())
                 .run(outcome -> {
                     Optional<FailedRun> failed = outcome.log().failed().stream().findFirst();
                     if (!session.isInterrupted()) {

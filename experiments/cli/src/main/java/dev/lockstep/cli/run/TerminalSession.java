@@ -30,6 +30,7 @@ import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Trial;
+import dev.lockstep.scenario.UndecidedChecks;
 import dev.lockstep.scenario.progress.ConsoleProgress;
 import dev.lockstep.scenario.progress.StopWatch;
 import dev.lockstep.scenario.progress.WorkMeter;
@@ -415,7 +416,7 @@ final class TerminalSession implements ExperimentSession {
     }
 
     private void printJson(@Nullable ShownResult result, Object value) {
-        Outcome outcome = ExperimentReport.outcome(scenario, result, log).json(() -> value);
+        Outcome outcome = verdict(result).json(() -> value);
         session.printJson(OutcomeJson.of(interruption.isEmpty() ? outcome : outcome.interrupted(interruption)));
     }
 
@@ -485,8 +486,18 @@ final class TerminalSession implements ExperimentSession {
         return outcome;
     }
 
-    private Outcome outcome(@Nullable ShownResult result) {
+    /** The runs that an experiment executes by itself count only if it prints their results through the session. */
+    private Outcome verdict(@Nullable ShownResult result) {
         Outcome outcome = ExperimentReport.outcome(scenario, result, log);
+        return outcome.log().checks().runs().total() > 0 || !interruption.isEmpty()
+                ? outcome
+                : outcome.undecided(
+                        "UNDECIDED: nothing was checked, because the experiment gave its session no run",
+                        scenario.checks().undecided() != UndecidedChecks.REPORT);
+    }
+
+    private Outcome outcome(@Nullable ShownResult result) {
+        Outcome outcome = verdict(result);
         Summary summary = withSetUp(outcome.summary());
         artifacts.capsules().forEach(capsule -> summary.commands(Failures.replayLines(capsule)));
         if (artifacts.capsules().size() == 1 && shown instanceof RunSummary run) {

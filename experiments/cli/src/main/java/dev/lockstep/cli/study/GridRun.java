@@ -235,7 +235,7 @@ public final class GridRun {
 
     /** Returns whether the directory may already have runs. */
     private boolean mayUse(@Nullable Path out) {
-        return grid.isResumed || !savesRuns || (out != null && trials != null && SweepFolder.hasEndedTrials(out));
+        return grid.isResumed || !savesRuns || (out != null && trials != null && SweepFolder.hasTrials(out));
     }
 
     private Sweep cells(SweepSource source, List<SweepParameter> parameters) {

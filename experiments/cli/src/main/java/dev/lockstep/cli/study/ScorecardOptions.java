@@ -20,6 +20,7 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.scorecard.ScorecardBuilder;
 import dev.lockstep.scorecard.ScorecardPlan;
+import dev.lockstep.store.EarlierResults;
 import dev.lockstep.sweep.Axis;
 import java.io.File;
 import java.nio.file.Path;
@@ -46,6 +47,7 @@ final class ScorecardOptions {
             "--export",
             "--every");
     private static final Pattern OPTION_OF_PROTOCOL = Pattern.compile("([^.=]+)\\.(options[.=].*)", Pattern.DOTALL);
+    private static final String PAGE = "scorecard.html";
     private static final Path DEFAULT_DIRECTORY = Path.of("lockstep-out");
 
     @Option(
@@ -242,7 +244,8 @@ final class ScorecardOptions {
         session.claimOutput(out);
         if (needsPage) {
             OptionValues.createOutputDirectory(directory);
-            session.reports().add(directory.resolve("scorecard.html"));
+            EarlierResults.copy(directory, List.of(PAGE), session.err()::println);
+            session.reports().add(directory.resolve(PAGE));
         }
         return ExitCode.of(CommandEntryPoint.run(new ScorecardTask(plan, workers, directory), session), session);
     }

@@ -162,7 +162,7 @@ final class LeakVerdict {
         }
     }
 
-    /** Requests a repeat, or throws the violation if there can be no longer one. */
+    /** Requests a repeat, or throws the violation if a longer run is not possible. */
     void conclude() {
         leaks.sort(Comparator.comparingDouble((Finding leak) -> leak.growth.bytesPerMinute())
                 .reversed());

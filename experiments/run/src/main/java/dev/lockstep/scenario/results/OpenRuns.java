@@ -88,6 +88,11 @@ public final class OpenRuns {
         return names;
     }
 
+    /** Returns the status by which tables count and mark a run. It is undecided if the run has any {@link #undecidedNames}. */
+    public static CheckStatus status(Scenario scenario, RunResult result) {
+        return undecidedNames(scenario, result).isEmpty() ? result.status() : CheckStatus.UNDECIDED;
+    }
+
     /** Returns whether a stored run is open, of which only the {@link #undecidedNames} are known. */
     public static boolean includes(JsonNode scenario, List<String> undecided) {
         return !scenario.at("/checks/undecided").asText().equalsIgnoreCase(UndecidedChecks.REPORT.name())

@@ -142,6 +142,8 @@ public record StoredStudy(StoredComparison stored, List<String> requested, doubl
             outcome.undecided("no check failed, but UNDECIDED: a stored sweep is not complete");
         } else if (stored.undecided() > 0) {
             outcome.undecided("no check failed, but UNDECIDED: some checks in the stored runs", stored.hasOpenRuns());
+        } else if (!stored.checks().allPassed()) {
+            outcome.summary().verdict(Verdicts.of(stored.checks(), "stored runs"));
         } else {
             outcome.summary().verdict(new Verdict(Tone.GOOD, "no check failed in the stored runs"));
         }

@@ -75,7 +75,10 @@ public final class CellTable {
                 .put("seeds", plan.seeds().text())
                 .put("axes", plan.axes())
                 .put("runs", result.runs())
-                .put("complete", result.isComplete())
+                .put(
+                        "complete",
+                        result.runs() == plan.runs()
+                                || (result.isComplete() && plan.choice().until() != null))
                 .put("fingerprint", result.fingerprint())
                 .put("cpuSeconds", result.cpuSeconds())
                 .put("cells", Lists.transform(result.cells(), CellTable::json))
