@@ -178,6 +178,17 @@ class UndecidedShortcutsTest {
                 .contains("nothing was checked in 2 of 4 stored runs");
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {3, 4})
+    void roundsDoNotExcuseRequestsThatAlsoFailWithoutFaults(int seed) throws IOException {
+        String command = "explore ~/s.yaml --strategy=rounds --seed=" + seed;
+        write("{name: some, protocol: canary, nodes: 3, clients: 2, options: {defect: NONE}}");
+        run(ExitCode.HELD, command);
+
+        write("{name: some, protocol: canary, nodes: 3, clients: 2, options: {defect: FAILS_SOME}}");
+        assertThat(run(ExitCode.NO_VERDICT, command)).contains("UNDECIDED");
+    }
+
     /** Simulates by itself, and discards the verdict. */
     public static final class OwnRuns implements CatalogEntry {
 
@@ -230,7 +241,7 @@ class UndecidedShortcutsTest {
 
     /** Runs a command in which {@code ~} stands for the directory. */
     private String run(int exitCode, String command) {
-        String[] words = Stream.of((command + " --history=none").split(" ", -1))
+        String[] words = Stream.of((command + (command.startsWith("explore") ? "" : " --history=none")).split(" ", -1))
                 .map(word -> word.replace("~", directory.toString()))
                 .toArray(String[]::new);
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();

@@ -36,6 +36,7 @@ class ProtocolDifferencesTest {
             raft,pbft   | readShare: 0                  | deadline: 1s                         | none
             raft,pbft   | readShare: 0, valueSize: 4KiB | deadline: 1s                         | none
             raft,pbft   | readShare: 1, valueSize: 4KiB | deadline: 1s                         | reads differ: reads.mode=READ_INDEX (raft), optimizations.readOnly=false (pbft)
+            raft,gossip | readShare: 1                  | checks: {linearizability: true}      | reads differ: reads.mode=READ_INDEX (raft), may be stale (gossip)
             raft,pbft   | readShare: 0                  | faults: [{crash: {node: 1, at: 3s}}] | none
             raft,pbft   | readShare: 0                  | options: {electionTimeoutMax: 3s}    | none
             raft,pbft   | readShare: 0                  | options: {electionTimeoutMax: 3s}, faults: [{crash: {node: 1, at: 3s}}] | timeouts differ: raft 1s to 3s, pbft 1s

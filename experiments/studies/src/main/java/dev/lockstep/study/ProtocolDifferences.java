@@ -53,12 +53,11 @@ public final class ProtocolDifferences {
             String name,
             Scenario scenario,
             NamedOptions options,
-            boolean isLinearizable,
             @Nullable Double fsyncs,
             double p99Millis) {
 
-        Subject(String name, Scenario scenario, boolean isLinearizable, @Nullable Double fsyncs, double p99Millis) {
-            this(name, scenario, new NamedOptions(scenario), isLinearizable, fsyncs, p99Millis);
+        Subject(String name, Scenario scenario, @Nullable Double fsyncs, double p99Millis) {
+            this(name, scenario, new NamedOptions(scenario), fsyncs, p99Millis);
         }
 
         /** Returns the matching options as {@code path=value}. */
@@ -81,12 +80,7 @@ public final class ProtocolDifferences {
 
     private static Subject subject(ProtocolScores column) {
         Estimate fsyncs = column.score(Criterion.FSYNCS).estimate();
-        return new Subject(
-                column.name(),
-                column.contender().scenario(),
-                column.contender().isLinearizable(),
-                fsyncs == null ? null : fsyncs.mean(),
-                0);
+        return new Subject(column.name(), column.contender().scenario(), fsyncs == null ? null : fsyncs.mean(), 0);
     }
 
     /** Returns one note with the differences that apply to the rows of a study, or none. */
@@ -103,11 +97,14 @@ public final class ProtocolDifferences {
 
     private static Subject subject(RowConditions.Row row) {
         Scenario scenario = row.scenario();
+        return new Subject(scenario.protocol(), scenario, row.fsyncs(), row.p99Millis());
+    }
+
+    /** A declared claim counts whether or not it is checked. Enabling the check does not make reads linearizable. */
+    private static boolean isLinearizable(Scenario scenario) {
         Deployment<?> deployment = scenario.deployment();
-        // a claim holds even if its check is disabled
-        boolean isLinearizable = scenario.checksLinearizability()
-                || (deployment.isLinearizable() && !deployment.isPresumedLinearizable());
-        return new Subject(scenario.protocol(), scenario, isLinearizable, row.fsyncs(), row.p99Millis());
+        return deployment.isLinearizable()
+                && (scenario.checksLinearizability() || !deployment.isPresumedLinearizable());
     }
 
     private List<String> applying() {
@@ -256,7 +253,7 @@ public final class ProtocolDifferences {
 
     private static List<String> reads(Subject subject) {
         List<String> settings = subject.matching(READS);
-        if (!subject.isLinearizable) {
+        if (!isLinearizable(subject.scenario)) {
             settings.add("may be stale");
         }
         return settings.isEmpty() ? List.of("linearizable") : settings;
