@@ -5,8 +5,10 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import dev.lockstep.data.JsonNodes;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,8 +31,18 @@ final class FieldTables {
 
     private final List<ScenarioField> all;
 
-    FieldTables(List<ScenarioField> all) {
-        this.all = all;
+    FieldTables(JsonNode schema) {
+        // the order of a sealed interface's records depends on the compiler
+        for (JsonNode definition : schema.path("$defs")) {
+            if (definition.path("oneOf") instanceof ArrayNode kinds) {
+                List<JsonNode> sorted = JsonNodes.values(kinds)
+                        .sorted(Comparator.comparing(
+                                kind -> kind.at("/required/0").asText()))
+                        .toList();
+                kinds.removeAll().addAll(sorted);
+            }
+        }
+        this.all = ScenarioField.all(schema);
     }
 
     /** Returns the fields of scenarios, or the options and actions of a protocol, that have a row. */

@@ -33,8 +33,8 @@ class GeneratedTablesTest {
     /** The texts that the schema has used. */
     private static final SortedMap<String, String> USED = new TreeMap<>();
 
-    private static final FieldTables TABLES = new FieldTables(
-            ScenarioField.all(SchemaGenerator.create(name -> USED.computeIfAbsent(name, JAVADOCS::describe))));
+    private static final FieldTables TABLES =
+            new FieldTables(SchemaGenerator.create(name -> USED.computeIfAbsent(name, JAVADOCS::describe)));
 
     @Test
     void everyFieldOptionAndConstantHasADescription() {

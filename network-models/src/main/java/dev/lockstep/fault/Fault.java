@@ -83,7 +83,6 @@ public sealed interface Fault permits NodeFault, LinkFault, Trigger, Fault.Heal,
      * Work with zero cost is unaffected. Example:
      * {@code overload: {count: 50, at: 20s, lasts: 10s, cpuFactor: 10, diskFactor: 1}}.
      *
-     * @param at the start time
      * @param lasts the duration, or null to last until healed
      * @param count the number of replicas to select from the seed; 0 if {@code nodes} is set
      * @param nodes the affected nodes; empty if {@code count} is set

@@ -45,7 +45,6 @@ public sealed interface LinkFault extends Fault
      * {@link Partitions} provides the common shapes. Example:
      * {@code partition: {at: 60s, lasts: 15s, groups: [[0, 1], [2, 3, 4]]}}.
      *
-     * @param at the start time
      * @param lasts the duration, or null to last until healed
      * @param groups the lists of nodes: at least one, which is not empty. A single group cuts no link
      * @param transport the only transport that is affected, or null for both
@@ -164,7 +163,6 @@ public sealed interface LinkFault extends Fault
      * An asymmetric partition: messages are dropped in one direction and delivered in the other. Example:
      * {@code oneWay: {at: 60s, lasts: 15s, from: [0]}}.
      *
-     * @param at the start time
      * @param lasts the duration, or null to last until healed
      * @param from the senders whose messages are dropped; if empty, all replicas that are not in {@code to}
      * @param to the receivers they cannot reach; if empty, all replicas that are not in {@code from}
@@ -220,7 +218,6 @@ public sealed interface LinkFault extends Fault
      * Adds delay, loss and other impairments to those of the network, or limits the bandwidth of links. Example:
      * {@code degrade: {at: 5s, lasts: 1m, from: [0], delay: 290ms, loss: 0.02}}.
      *
-     * @param at the start time
      * @param lasts the duration, or null to last until healed
      * @param from the senders; if empty, all nodes
      * @param to the receivers; if empty, all nodes
@@ -350,7 +347,6 @@ public sealed interface LinkFault extends Fault
      * Example: {@code dropMessages: {type: Vote, at: 5s, lasts: 2s, to: 0}}.
      *
      * @param type the {@linkplain dev.lockstep.node.Message#kindName name of the type} in a run's table of messages
-     * @param at the start time
      * @param lasts the duration, or null to last until healed
      * @param from the senders; if empty, all nodes
      * @param to the receivers; if empty, all nodes
@@ -439,7 +435,6 @@ public sealed interface LinkFault extends Fault
      * {@code delayMessages: {type: Vote, at: 5s, lasts: 2s, delay: 300ms}}.
      *
      * @param type the {@linkplain dev.lockstep.node.Message#kindName name of the type} in a run's table of messages
-     * @param at the start time
      * @param lasts the duration, or null to last until healed
      * @param from the senders; if empty, all nodes
      * @param to the receivers; if empty, all nodes
@@ -532,7 +527,6 @@ public sealed interface LinkFault extends Fault
      * the message such as {@code view}, {@code round} or {@code height}. An in-order link does not retransmit a dropped
      * message. Example: {@code roundPartitions: {at: 5s, lasts: 2s, nodes: [1, 2, 3]}}.
      *
-     * @param at the start time
      * @param lasts the duration, or null to last until healed
      * @param nodes the nodes to split; if empty, all replicas. The others stay connected to every node
      */

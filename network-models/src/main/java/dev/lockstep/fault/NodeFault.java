@@ -297,8 +297,6 @@ public sealed interface NodeFault extends Fault
      * Multiplies the CPU and disk times of work that starts during the fault, until the fault ends. Example:
      * {@code slow: {node: 1, at: 20s, lasts: 10s, cpuFactor: 20, diskFactor: 5}}.
      *
-     * @param node the affected node
-     * @param at the start time
      * @param lasts the duration, or null to last until healed
      * @param cpuFactor the multiplier for CPU time; positive, 1 for no change
      * @param diskFactor the multiplier for write and sync times; positive, 1 for no change
@@ -345,8 +343,6 @@ public sealed interface NodeFault extends Fault
      * them. It requires a whole server or a threaded library, and continues across restarts. Example:
      * {@code slowThreads: {node: 1, at: 20s, lasts: 10s, threads: "applier.*", delay: 50ms}}.
      *
-     * @param node the affected node
-     * @param at the start time
      * @param lasts the duration, or null to last until healed
      * @param threads a regular expression for the whole name of a slow thread. If null, the seed selects about a quarter
      *     of the names, ignoring their numbers
@@ -414,8 +410,6 @@ public sealed interface NodeFault extends Fault
      * {@code dev.lockstep.hosting.Disk}. Any other node exits at its next write or sync, loses its unsynced data, and
      * restarts when the disk recovers. Example: {@code diskErrors: {node: 1, at: 20s, lasts: 1s}}.
      *
-     * @param node the affected node
-     * @param at the start time
      * @param lasts the duration, or null to last until healed
      */
     record DiskErrors(
@@ -446,8 +440,6 @@ public sealed interface NodeFault extends Fault
      * Fills a node's disk: writes that need space fail, as with {@code diskErrors}. Data written earlier is intact, and
      * can still be synced and removed. Example: {@code diskFull: {node: 1, at: 20s, lasts: 1s}}.
      *
-     * @param node the affected node
-     * @param at the start time
      * @param lasts the duration, or null to last until healed
      */
     record DiskFull(NodeTarget node, Duration at, @Nullable Duration lasts) implements NodeFault {
@@ -478,8 +470,6 @@ public sealed interface NodeFault extends Fault
      * keeps running unless it waits for one. Real threads do not support it. Example:
      * {@code diskHang: {node: 1, at: 20s, lasts: 5s}}.
      *
-     * @param node the affected node
-     * @param at the start time
      * @param lasts the duration, or null to last until healed
      */
     record DiskHang(NodeTarget node, Duration at, @Nullable Duration lasts) implements NodeFault {
@@ -510,8 +500,6 @@ public sealed interface NodeFault extends Fault
      * {@code pause}. The first begins immediately, and the last ends no later than the fault. Example:
      * {@code memoryPressure: {node: 1, at: 20s, lasts: 10s, collection: 200ms, between: 1s}}.
      *
-     * @param node the affected node
-     * @param at the start time
      * @param lasts the duration, or null to last until healed
      * @param collection the duration of one collection; at least 1 ms
      * @param between the mean of the exponentially distributed time between collections; positive
@@ -560,8 +548,6 @@ public sealed interface NodeFault extends Fault
      * messages are buffered until the stall ends, while timers and the disk keep running. Example:
      * {@code stall: {node: 1, at: 20s, lasts: 2s}}.
      *
-     * @param node the affected node
-     * @param at the start time
      * @param lasts the duration, or null to last until healed
      * @param sendsBlock whether each timer models a thread that blocks in its first send, like the loops of memberlist.
      *     A timer whose callback sent a message then does not fire again until the stall ends
@@ -597,8 +583,6 @@ public sealed interface NodeFault extends Fault
      * Skews a node's clock. When the fault ends, the step is reverted and the drift stops. Example:
      * {@code clock: {node: 1, at: 20s, lasts: 10s, step: -1s, driftPartsPerMillion: 200}}.
      *
-     * @param node the affected node
-     * @param at the start time
      * @param lasts the duration, or null to last until healed
      * @param step the offset added to the time of day at the start; may be negative
      * @param driftPartsPerMillion how much faster than true time the node's clocks run; from -500,000 to 1,000,000
@@ -651,8 +635,6 @@ public sealed interface NodeFault extends Fault
      * Makes a node deviate from its protocol. A Byzantine node can send arbitrary messages, but cannot impersonate
      * another node. Example: {@code byzantine: {node: 0, at: 5s, behaviour: equivocate}}.
      *
-     * @param node the affected node
-     * @param at the start time
      * @param lasts the duration, or null for no limit. A {@code reboot} ends this fault, but a {@code heal} does not
      * @param behaviour how the node deviates from the protocol, as {@code lockstep list behaviours} names it
      * @param share the fraction of messages to victims that the behaviour applies to, in (0, 1]. A message sent to

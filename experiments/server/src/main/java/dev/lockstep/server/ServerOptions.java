@@ -17,7 +17,7 @@ import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The options of the protocol {@code server}. The page docs/reference/whole-servers.md describes them.
+ * The options of the protocol {@code server}.
  *
  * @param jars the class path of servers and clients: jars, directories, globs and Maven coordinates. It must be
  *     complete, because a node sees none of Lockstep's libraries. Relative paths are tried next to the scenario file,

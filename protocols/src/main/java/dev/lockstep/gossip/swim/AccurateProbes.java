@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * The {@code accurate-probes} check: no probe of a live member fails while no message is lost or late, so that no live
  * member is newly suspected. It applies from one suspicion timeout and the longest probe after the last fault.
  *
- * <p>The {@code indirect-probes} check: if one link is down, indirect probes keep a live member from being suspected (§3.1), provided
+ * <p>The {@code indirect-probes} check: if one link is down, no probe of a live member fails (§3.1), provided
  * that the views from which helpers are chosen are accurate. It requires at least four members, and four hops between
  * {@code pingTimeout} and the end of the period.
  */

@@ -20,7 +20,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decides the {@link LeakCheck} from its samples. Any growth is a suspicion, which repeats of twice and four times the length settle.
+ * Decides the {@link LeakCheck} from its samples. Any growth is a suspicion, which repeats of twice and four times the
+ * length settle.
  *
  * <p>Steady growth fails without a further repeat in a step test, or beyond 256 MiB in total or 2.5 million new objects
  * in a node. Every field is excused by an unhealed fault in most of the second half of the node's lifetime, by a rise

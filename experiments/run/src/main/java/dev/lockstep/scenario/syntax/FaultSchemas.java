@@ -65,13 +65,9 @@ final class FaultSchemas {
         ObjectNode properties = schema.withObjectProperty(PROPERTIES);
         String downtime = kind.downtime();
         if (downtime != null) {
-            properties.set(
-                    LASTS,
-                    properties
-                            .withObjectProperty(downtime)
-                            .deepCopy()
-                            .put(DESCRIPTION, "Another name for `restartAfter`, `takes` or `downtime`.")
-                            .without("default"));
+            ObjectNode alias =
+                    properties.withObjectProperty(downtime).deepCopy().without("default");
+            properties.set(LASTS, alias.put(DESCRIPTION, "Another name for `restartAfter`, `takes` or `downtime`."));
             allowInstead(schema, downtime, List.of(downtime, LASTS));
         }
         for (String field : kind.selectors()) {
@@ -86,8 +82,7 @@ final class FaultSchemas {
         if (kind.acceptsGroup()) {
             properties.set(
                     FaultTargets.GROUP,
-                    types.of(int.class)
-                            .put(DESCRIPTION, "The group to which roles and node ids are relative. Default: 0."));
+                    types.of(int.class).put(DESCRIPTION, "The group of its roles and node ids. Default: 0."));
         }
         allowInstead(schema, NODE, kind.selectors());
         FaultSyntax.NODE_LISTS.stream().filter(properties::has).forEach(field -> allow(properties, field, nodes()));

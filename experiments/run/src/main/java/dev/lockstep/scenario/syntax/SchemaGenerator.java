@@ -70,7 +70,7 @@ public final class SchemaGenerator {
                         .putArray("enum")::add);
         ObjectNode settings = properties
                 .putObject(Presets.SETTINGS)
-                .put(DESCRIPTION, "The own settings of the system that `preset` models, or a file with them.");
+                .put(DESCRIPTION, "The settings of the system that `preset` models, or a file with them.");
         ArrayNode forms = settings.putArray("anyOf");
         List.of("object", "array", "string").forEach(type -> forms.addObject().put("type", type));
         properties.set(
@@ -96,20 +96,10 @@ public final class SchemaGenerator {
 
     /** Adds what {@link ShortFields} removes. */
     private static void allowShortFields(ObjectNode properties, TypeSchemas types) {
-        properties
-                .withObject("/network/properties")
-                .<ObjectNode>set(
-                        "latency",
-                        types.of(DurationDistribution.class)
-                                .put(
-                                        DESCRIPTION,
-                                        "The one-way delay between any two nodes. It is short for `topology.mesh.delay`."))
-                .set(
-                        "roundTrip",
-                        types.of(Duration.class)
-                                .put(
-                                        DESCRIPTION,
-                                        "Twice `latency`, as `ping` reports it. Unlike `rtt`, it also applies to every client."));
+        ObjectNode network = properties.withObject("/network/properties");
+        network.set(
+                "latency", types.of(DurationDistribution.class).put(DESCRIPTION, "Short for `topology.mesh.delay`."));
+        network.set("roundTrip", types.of(Duration.class).put(DESCRIPTION, "Twice `latency`, as `ping` reports it."));
         ObjectNode workload = properties.withObjectProperty(ShortFields.WORKLOAD);
         ArrayNode forms = workload.putArray("anyOf");
         forms.addObject().set("$ref", workload.remove("$ref"));
@@ -140,9 +130,7 @@ public final class SchemaGenerator {
         if (definitions.at("/KindOptions/properties") instanceof ObjectNode kind) {
             kind.putObject(KindExpansion.INCLUDE)
                     .put("type", "string")
-                    .put(
-                            DESCRIPTION,
-                            "`zookeeper`, `kafka`, or a YAML file with a kind's fields, which its own override.");
+                    .put(DESCRIPTION, "`zookeeper`, `kafka`, or a YAML file with defaults for these fields.");
         }
     }
 
