@@ -82,8 +82,8 @@ class OptionNamesTest {
     @ParameterizedTest
     @CsvSource({"run echo-test", "sweep echo-test", "explore raft --cover none"})
     void aNumberAfterSeedsIsACountAndAfterSeedIsOneSeed(String command) {
-        assertThat(execute(0, command + " --seeds 3")).containsPattern("\\b3 runs|seeds 1\\.\\.3");
-        assertThat(execute(0, command + " --seed 3")).doesNotContainPattern("\\b3 runs|seeds 1\\.\\.3");
+        assertThat(execute(0, command + " --seeds 3")).containsPattern("\\b3 runs(?!/s)|seeds 1\\.\\.3");
+        assertThat(execute(0, command + " --seed 3")).doesNotContainPattern("\\b3 runs(?!/s)|seeds 1\\.\\.3");
         assertThat(execute(2, command + " --seed 3 --seeds 3")).contains("must not be combined with --seed");
     }
 
