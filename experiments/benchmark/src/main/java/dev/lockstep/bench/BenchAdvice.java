@@ -31,7 +31,11 @@ public final class BenchAdvice implements SweepSink {
     @Override
     public void completed(SweepRun run) {
         List<RunResult> retained = runs.computeIfAbsent(run.cell().index(), index -> new ArrayList<>());
-        if (run.result().held() && retained.size() < MAX_RUNS) {
+        if (!run.result().held()) {
+            // it replaces the others, because a case with a failed run has no findings
+            retained.clear();
+        }
+        if (retained.size() < MAX_RUNS) {
             retained.add(run.result());
         }
     }
@@ -50,9 +54,8 @@ public final class BenchAdvice implements SweepSink {
 
     private List<Recommendation> of(int index) {
         BenchCase one = suite.cases().get(index);
-        List<RunResult> held = runs.getOrDefault(index, List.of());
         List<Recommendation> found = new ArrayList<>();
-        for (Finding finding : BottleneckAnalysis.findings(one.bind(), held)) {
+        for (Finding finding : BottleneckAnalysis.findings(one.bind(), runs.getOrDefault(index, List.of()))) {
             if (finding.isSuspect() && !finding.proposals().isEmpty()) {
                 Proposal proposal = finding.proposals().stream()
                         .filter(change -> !change.isWhatIf())

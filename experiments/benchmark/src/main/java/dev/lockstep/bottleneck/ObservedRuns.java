@@ -36,9 +36,12 @@ record ObservedRuns(Scenario scenario, List<RunResult> runs) {
         return runs.stream().mapToDouble(metric).average().orElse(0);
     }
 
-    /** Returns the mean of a metric over the runs that have it, or empty if none does. */
+    /** Returns the mean of a metric over the runs, or empty unless all have it. */
     OptionalDouble measure(String name) {
-        return values(name).stream().mapToDouble(Number::doubleValue).average();
+        List<Number> values = values(name);
+        return values.size() < runs.size()
+                ? OptionalDouble.empty()
+                : values.stream().mapToDouble(Number::doubleValue).average();
     }
 
     private List<Number> values(String name) {

@@ -69,6 +69,22 @@ class BottleneckAnalysisTest {
                 .orElseThrow();
     }
 
+    @Test
+    void aMetricThatOneRunLacksHasNoMean() {
+        Scenario scenario = raft("duration=2s", "workload.closedLoop.outstanding=1");
+        Scenario down = raft("duration=2s", "faults=[{crash: {node: [0, 1], at: 0s}}]");
+        RunResult serving = Runner.run(scenario, 1);
+        List<RunResult> runs = List.of(serving, Runner.run(down, 1));
+
+        assertThat(new ObservedRuns(scenario, List.of(serving)).measure("latencyMeanMillis"))
+                .isPresent();
+        assertThat(new ObservedRuns(scenario, runs).measure("latencyMeanMillis"))
+                .isEmpty();
+        assertThat(BottleneckAnalysis.findings(scenario, runs))
+                .extracting(Finding::evidence)
+                .contains("3 operations are in flight, but a run has no latency");
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -173,7 +189,7 @@ class BottleneckAnalysisTest {
 
         assertThat(EnvironmentRules.faults(new ObservedRuns(idle, List.of(unmeasured))))
                 .map(Finding::evidence)
-                .contains("faults took effect, but downtime was not measured");
+                .contains("faults took effect, but downtime was not measured in every run");
         assertThat(new ObservedRuns(idle, List.of(unmeasured, measured)).measure(Availability.DEADLINE))
                 .isEqualTo(new ObservedRuns(idle, List.of(measured)).measure(Availability.DEADLINE));
     }

@@ -141,9 +141,9 @@ public final class CommandSession {
                         && outer.session.isJson());
     }
 
-    /** Returns how to lay out a summary: alone, unless {@code --verbose} was given. */
+    /** Returns how to lay out a summary: alone, unless {@code --verbose} was given or the command lacks it. */
     public Summary.Layout layout() {
-        if (summary.isVerbose) {
+        if (summary.isVerbose || !supports(SharedOption.SUMMARY)) {
             return Summary.Layout.LEADING;
         }
         return isInteractive() ? Summary.Layout.TERMINAL : Summary.Layout.ALONE;

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -42,10 +43,7 @@ final class RunQueries {
                 count(DISTINCT r.run) AS runs, count(DISTINCT r.run) FILTER (NOT held) AS failed,
                 count(DISTINCT r.run) FILTER (r.run IN (SELECT run FROM thresholds WHERE NOT met)) AS crossed,
                 string_agg(DISTINCT f.name, ' ') FILTER (held AND starts_with(f.name, ?)) AS bounds,
-                avg(f.value) FILTER (held AND f.name = ?) AS throughput,
-                avg(f.value) FILTER (held AND f.name = ?) AS p50,
-                avg(f.value) FILTER (held AND f.name = ?) AS p99,
-                avg(f.value) FILTER (held AND f.name = ?) AS availability
+                %s AS throughput, %s AS p50, %s AS p99, %s AS availability
             FROM stored.run r LEFT JOIN stored.figure f USING (run)
             WHERE session = ? GROUP BY scenario_hash ORDER BY min(number) LIMIT ?
             """;
@@ -54,6 +52,12 @@ final class RunQueries {
 
     RunQueries(Database database) {
         this.database = database;
+    }
+
+    /** Returns the SQL for the mean of a metric over the runs {@code r} with the values {@code f}. It is null if a run failed or lacks it. */
+    static String mean(String metric) {
+        String ofMetric = " FILTER (r.held AND f.name = '" + metric.replace("'", "''") + "')";
+        return "CASE WHEN count(*)" + ofMetric + " = count(DISTINCT r.run) THEN avg(f.value)" + ofMetric + " END";
     }
 
     /** Returns the first runs of a session, in order. */
@@ -86,12 +90,14 @@ final class RunQueries {
                         SessionQueries.number(row, "p99"),
                         SessionQueries.number(row, "availability"),
                         lowerBounds(row.getString("bounds"))),
-                SETTINGS,
+                String.format(
+                        Locale.ROOT,
+                        SETTINGS,
+                        mean(RunFigures.OPERATIONS_PER_SECOND),
+                        mean(RunFigures.LATENCY_P50),
+                        mean(RunFigures.LATENCY_P99),
+                        mean(Availability.FRACTION)),
                 RunLine.LOWER_BOUND,
-                RunFigures.OPERATIONS_PER_SECOND,
-                RunFigures.LATENCY_P50,
-                RunFigures.LATENCY_P99,
-                Availability.FRACTION,
                 session,
                 limit);
     }
@@ -157,21 +163,21 @@ final class RunQueries {
         return json == null ? null : mapper.bind(mapper.readTree(json), RunOrigin.class);
     }
 
-    /** Returns the mean of a metric for each distinct scenario with the given name, over the runs of the current revision. */
+    /** Returns the mean of a metric for each distinct scenario with the given name that has one, over the runs of the current revision. */
     List<ScenarioMean> means(String scenario, String figure) {
         return database.query(
                 row -> new ScenarioMean(
                         LockstepMapper.json().readTree(row.getString("content")),
                         row.getLong("runs"),
                         row.getDouble("mean")),
-                "SELECT any_value(s.content) AS content, count(*) AS runs, avg(f.value) AS mean"
-                        + " FROM stored.run r JOIN stored.scenario s USING (scenario_hash) JOIN stored.figure f USING (run)"
-                        + " JOIN stored.origin o USING (run)"
-                        + " WHERE r.scenario = ? AND r.clock = 'virtual' AND r.held AND f.name = ?"
+                "SELECT any_value(s.content) AS content, count(DISTINCT r.run) AS runs, " + mean(figure) + " AS mean"
+                        + " FROM stored.run r JOIN stored.scenario s USING (scenario_hash) JOIN stored.origin o USING (run)"
+                        + " LEFT JOIN stored.figure f ON f.run = r.run AND f.name = ?"
+                        + " WHERE r.scenario = ? AND r.clock = 'virtual'"
                         + " AND json_extract_string(o.content, 'runtimeRevision')::INTEGER = ?"
-                        + " GROUP BY scenario_hash ORDER BY scenario_hash",
-                scenario,
+                        + " GROUP BY scenario_hash HAVING mean IS NOT NULL ORDER BY scenario_hash",
                 figure,
+                scenario,
                 RuntimeRevision.LATEST);
     }
 

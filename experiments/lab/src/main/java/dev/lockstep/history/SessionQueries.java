@@ -31,10 +31,8 @@ final class SessionQueries {
             FROM runs WHERE session IN (SELECT session FROM wanted)
             GROUP BY session HAVING count(DISTINCT scenario_hash || clock) = 1
         ), means AS (
-            SELECT r.session,
-                avg(f.value) FILTER (f.name = '%s') AS operations_per_second,
-                avg(f.value) FILTER (f.name = '%s') AS latency_p99_millis
-            FROM alike a JOIN runs r USING (session) JOIN figures f USING (run) GROUP BY r.session
+            SELECT r.session, %s AS operations_per_second, %s AS latency_p99_millis
+            FROM alike a JOIN runs r USING (session) LEFT JOIN figures f USING (run) GROUP BY r.session
         )
         SELECT w.* EXCLUDE (fingerprint),
             (SELECT count(DISTINCT run) FROM runs r JOIN figures f USING (run)
@@ -145,8 +143,8 @@ final class SessionQueries {
                         Locale.ROOT,
                         SELECT,
                         condition,
-                        RunFigures.OPERATIONS_PER_SECOND,
-                        RunFigures.LATENCY_P99,
+                        RunQueries.mean(RunFigures.OPERATIONS_PER_SECOND),
+                        RunQueries.mean(RunFigures.LATENCY_P99),
                         RunLine.UNDECIDED_CHECKS,
                         RunLine.UNCHECKED),
                 all.toArray());

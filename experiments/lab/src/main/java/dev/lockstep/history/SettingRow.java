@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One configuration in a session: a group of runs that differ only in their seeds, such as a sweep cell, a benchmark
- * case or a search probe. Metrics are means over the runs that failed no check, or null if no such run has the metric.
+ * case or a search probe. Metrics are means over the runs, or null if one of them failed a check or has no value.
  *
  * @param scenarioHash the hash that identifies the configuration
  * @param scenario the scenario name

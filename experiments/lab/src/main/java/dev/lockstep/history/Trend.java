@@ -5,6 +5,8 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.sweep.RunFigures;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The metrics over time of the runs that share a scenario, parameters and clock.
@@ -12,7 +14,7 @@ import java.util.SortedMap;
  * @param scenario the scenario name
  * @param parameters the overrides, and the fields that distinguish this scenario from others of the same name, by path
  * @param clock {@code virtual} or {@code wall}
- * @param points the periods that contain runs, in chronological order
+ * @param points the periods that contain runs, in chronological order; at least one
  * @param alerts the alerts for those periods
  * @param warnings notes on omitted values and on changes that could not be rated
  */
@@ -42,15 +44,46 @@ public record Trend(
     /** Returns whether the latest period has a value of a metric. */
     @Internal
     public boolean hasLatestValue(String metric) {
-        return !points.isEmpty() && points.get(points.size() - 1).means().containsKey(metric);
+        return latest().means().containsKey(metric);
+    }
+
+    /** Returns the rules that fired in the latest period. */
+    @Internal
+    public List<TrendAlert.Rule> latestRules() {
+        return rulesIn(latest());
+    }
+
+    /** Returns the rules that fired in a period. */
+    @Internal
+    public List<TrendAlert.Rule> rulesIn(TrendPoint point) {
+        return alerts.stream()
+                .filter(alert -> alert.from().equals(point.from()))
+                .map(TrendAlert::rule)
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the metrics that some rules could not examine in the latest period, because a run failed or has no value. */
+    @Internal
+    public List<String> incomplete(Predicate<TrendAlert.Rule> rules, List<String> watched) {
+        return Stream.of(TrendAlert.Rule.values())
+                .filter(rules)
+                .flatMap(rule -> TrendRules.examinedBy(rule, watched).stream())
+                .distinct()
+                .filter(metric -> !hasLatestValue(metric))
+                .filter(metric -> latest().failed() > 0 || latest().partial().containsKey(metric))
+                .toList();
+    }
+
+    private TrendPoint latest() {
+        return points.get(points.size() - 1);
     }
 
     /** Returns whether the runs of the latest period follow different ones of another runtime revision. */
     @Internal
     public boolean endsAcrossRevisions() {
         return points.stream()
-                .filter(point ->
-                        point.from().equals(points.get(points.size() - 1).from()))
+                .filter(point -> point.from().equals(latest().from()))
                 .anyMatch(TrendPoint::acrossRevisions);
     }
 

@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
  * @param from the first day of the period, such as {@code 2026-11-16}
  * @param runs the number of runs
  * @param failed the number of runs that failed a check
- * @param means the mean of each metric over the runs that report it, by name
- * @param partial for each metric that only some runs report, the number of those runs
- * @param lowerBounds for each metric whose mean is only a lower bound, the number of runs in which its value is one
+ * @param means the mean of each metric that every run has, by name. A run that failed a check has no values
+ * @param partial for each metric that only some runs have, the number of those runs
+ * @param lowerBounds the number of runs in which a metric is only a lower bound, if there are any
  * @param runtimeRevision the revision of the runs; null if they did not store it
  * @param acrossRevisions whether the previous point is of another revision and has other fingerprints, so that it is no reference
  */
@@ -36,8 +36,7 @@ public record TrendPoint(
 
     /** Returns the fraction of runs that report an exact value of a metric. */
     double coverage(String name) {
-        return means.containsKey(name)
-                ? (double) (partial.getOrDefault(name, runs) - lowerBounds.getOrDefault(name, 0L)) / runs
-                : 0;
+        long withValue = means.containsKey(name) ? runs : partial.getOrDefault(name, 0L);
+        return (double) (withValue - lowerBounds.getOrDefault(name, 0L)) / runs;
     }
 }

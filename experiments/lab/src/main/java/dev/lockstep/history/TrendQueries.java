@@ -25,6 +25,7 @@ final class TrendQueries {
     /**
      * The probes of a search are different scenarios, so a search is identified by its first probe. So are trials for which an
      * experiment generates the initial state and faults from each seed. A lower bound is never the best value of a search.
+     * A run that failed a check has no values, because it ended early.
      * Real runs with payloads, without them, and from before they were recorded define resources differently, so each have a trend.
      * A run without an origin is of an earlier release, which may have stored its revision in the result or as a parameter.
      */
@@ -70,13 +71,16 @@ final class TrendQueries {
             SELECT run, array_to_string(string_split(name, '.')[5:], '.') AS metric
             FROM wanted JOIN figures USING (run) WHERE starts_with(name, '$added')
             QUALIFY value < max(value) OVER (PARTITION BY scenario, parameters, clock, metric)
+        ), measured AS (
+            SELECT wanted.*, f.value,
+                CASE WHEN EXISTS (FROM superseded o WHERE o.run = f.run AND f.name IN (o.metric, '$bound' || o.metric))
+                    THEN '$superseded' || f.name ELSE f.name END AS name
+            FROM wanted JOIN figures f USING (run)
+            WHERE held AND NOT (is_search AND EXISTS (FROM figures b WHERE b.run = f.run AND b.name = '$bound' || f.name))
         ), metrics AS (
             SELECT scenario, parameters, clock, hash, period, runtime_revision, revision, name,
                 count(*) AS present, sum(value) AS total, min(value) AS low, max(value) AS high
-            FROM wanted JOIN figures f USING (run)
-            WHERE NOT (is_search AND EXISTS (FROM figures b WHERE b.run = f.run AND b.name = '$bound' || f.name))
-                AND NOT EXISTS (FROM superseded o WHERE o.run = f.run AND f.name IN (o.metric, '$bound' || o.metric))
-            GROUP BY ALL
+            FROM measured GROUP BY ALL
         )
         SELECT * FROM batches LEFT JOIN metrics USING (scenario, parameters, clock, hash, period, runtime_revision, revision)
         ORDER BY hash, period, runtime_revision, revision
@@ -112,6 +116,7 @@ final class TrendQueries {
                 .replace("$payloads", ResourceValues.PAYLOADS)
                 .replace("$added", RunLine.ADDED)
                 .replace("$bound", RunLine.LOWER_BOUND)
+                .replace("$superseded", TrendSeries.SUPERSEDED)
                 .replace("$filter", condition.sql());
         Map<Label, Map<String, List<Batch>>> labels = new LinkedHashMap<>();
         database.forEach(row -> add(row, labels), sql, condition.values());

@@ -58,6 +58,15 @@ final class TrendRules {
         return alerts;
     }
 
+    /** Returns the metrics whose means a rule needs. */
+    static List<String> examinedBy(TrendAlert.Rule rule, List<String> watched) {
+        return switch (rule) {
+            case OUTLIERS -> List.of(LATENCY_MEAN, LATENCY_P95);
+            case ERRORS -> List.of(ERROR_SHARE);
+            default -> watched;
+        };
+    }
+
     private static void addOutliers(TrendPoint point, List<TrendAlert> alerts) {
         Double mean = point.means().get(LATENCY_MEAN);
         Double p95 = point.means().get(LATENCY_P95);

@@ -64,6 +64,9 @@ final class TrendSeries {
         }
     }
 
+    /** Precedes the name of a user's metric in a run that measured an earlier revision of it. */
+    static final String SUPERSEDED = "superseded.";
+
     private static final Comparator<Batch> CHRONOLOGICAL =
             Comparator.comparing(Batch::period).thenComparingInt(Batch::runtimeRevision);
 
@@ -147,14 +150,6 @@ final class TrendSeries {
         if (!invalid.isEmpty()) {
             warnings.add("the values and alerts include runs with invalid timings in " + String.join(", ", invalid));
         }
-        List<String> failed = points.stream()
-                .filter(point -> point.failed() > 0)
-                .map(TrendPoint::from)
-                .toList();
-        if (!failed.isEmpty()) {
-            warnings.add(
-                    "the values and alerts include runs that a failed check ended in " + String.join(", ", failed));
-        }
         for (Metric metric : watched) {
             if (redefined.contains(metric.name())) {
                 warnings.add(metric.name()
@@ -197,13 +192,23 @@ final class TrendSeries {
     private TrendPoint point(List<Batch> batches, boolean isAcrossRevisions) {
         int revision = batches.get(0).runtimeRevision();
         long runs = batches.stream().mapToLong(Batch::runs).sum();
-        Map<String, Values> merged = merged(batches);
+        long failed = batches.stream().mapToLong(Batch::failed).sum();
+        Map<String, Long> omitted = new TreeMap<>();
+        Map<String, Values> merged = merged(batches, omitted);
         Map<String, Double> means = derived(batches, merged);
         Map<String, Long> partial = new TreeMap<>();
+        if (failed > 0 && !isSearch) {
+            means.keySet().forEach(name -> partial.put(name, runs - failed));
+            means.clear();
+        }
         Map<String, Long> lowerBounds = new TreeMap<>();
         merged.forEach((name, values) -> {
             double best = metrics.require(name).direction() == Metric.Direction.HIGHER ? values.max() : values.min();
-            means.put(name, isSearch ? best : values.sum() / values.runs());
+            if (isSearch || values.runs() + omitted.getOrDefault(name, 0L) >= runs) {
+                means.put(name, isSearch ? best : values.sum() / values.runs());
+            } else if (!means.containsKey(name)) {
+                partial.put(name, values.runs());
+            }
             long censored = batches.stream()
                     .filter(batch -> hasLatestDefinition(batch, name))
                     .mapToLong(batch -> (long) sum(batch.values(), RunLine.LOWER_BOUND + name))
@@ -211,14 +216,11 @@ final class TrendSeries {
             if (!isSearch && censored > 0) {
                 lowerBounds.put(name, censored);
             }
-            if (!isSearch && values.runs() < runs) {
-                partial.put(name, values.runs());
-            }
         });
         return new TrendPoint(
                 batches.get(0).period(),
                 runs,
-                batches.stream().mapToLong(Batch::failed).sum(),
+                failed,
                 means,
                 partial,
                 lowerBounds,
@@ -226,17 +228,21 @@ final class TrendSeries {
                 isAcrossRevisions);
     }
 
-    private Map<String, Values> merged(List<Batch> batches) {
+    /** Returns the values that have the current definition, and counts the others in {@code omitted}. */
+    private Map<String, Values> merged(List<Batch> batches, Map<String, Long> omitted) {
         Map<String, Values> merged = new TreeMap<>();
         for (Batch batch : batches) {
             batch.values().forEach((name, values) -> {
                 if (name.startsWith(RunLine.LOWER_BOUND) || name.startsWith(RunLine.ADDED)) {
                     return;
                 }
-                if (isComparable(batch, metrics.require(name), values)) {
+                if (name.startsWith(SUPERSEDED)) {
+                    omitted.merge(name.substring(SUPERSEDED.length()), values.runs(), Long::sum);
+                } else if (isComparable(batch, metrics.require(name), values)) {
                     merged.merge(name, values, Values::plus);
                 } else {
                     redefined.add(name);
+                    omitted.merge(name, values.runs(), Long::sum);
                     WindowMetrics.counterpartOf(name, 0)
                             .filter(counterpart -> predatesWindow(batch))
                             .ifPresent(counterpart -> merged.merge(counterpart, values, Values::plus));

@@ -11,10 +11,7 @@ import dev.lockstep.recording.HistoryFiles;
 import dev.lockstep.recording.RecordedRuns;
 import dev.lockstep.recording.Recorder;
 import dev.lockstep.recording.SpooledSession;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -58,11 +55,9 @@ class HistoryStoreTest {
 
         try (HistoryStore store = HistoryStore.open(file())) {
             SessionList list = store.list(store.sessions(HistoryFilter.ALL, 10));
-            ByteArrayOutputStream out = new ByteArrayOutputStream();
-            new HistoryReport(list).print(new PrintStream(out, true, StandardCharsets.UTF_8));
 
             assertThat(list.invalidTimings()).containsExactly(SpooledSession.idOf(spooled.get(1)));
-            assertThat(out.toString(StandardCharsets.UTF_8)).containsOnlyOnce("passed, invalid timings");
+            assertThat(HistoryReport.of(list)).containsOnlyOnce("passed, invalid timings");
         }
     }
 

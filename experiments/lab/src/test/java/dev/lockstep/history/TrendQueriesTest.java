@@ -11,11 +11,15 @@ import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TrendQueriesTest {
 
@@ -79,6 +83,7 @@ class TrendQueriesTest {
                 .extracting(alert -> alert.rule() + " " + alert.measure())
                 .containsExactly("MISSING messages");
         assertThat(trend.points().get(1).partial()).containsEntry("messages", 1L);
+        assertThat(trend.points().get(1).means()).containsKey("bytes").doesNotContainKey("messages");
         assertThat(trend.warnings()).singleElement().asString().contains("downtimeSeconds");
     }
 
@@ -261,6 +266,45 @@ class TrendQueriesTest {
                     .extracting(ScenarioMean::runs, ScenarioMean::mean)
                     .containsExactly(tuple(1L, 900.0));
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "UPDATE stored.run SET held = false WHERE",
+                "DELETE FROM stored.figure WHERE name LIKE 'latencyP%' AND"
+            })
+    void noQueryAveragesTheOtherRunsIfOneFailedOrHasNoValue(String edit) {
+        record("nodes: 3", "nodes: 3");
+        try (HistoryStore store = HistoryStore.open(file())) {
+            assertThat(medians(store)).hasSize(4).doesNotContainNull();
+        }
+        try (Database database = Database.open(file())) {
+            database.execute(edit + FIRST_RUN);
+        }
+
+        try (HistoryStore store = HistoryStore.open(file())) {
+            assertThat(medians(store)).containsOnlyNulls();
+        }
+    }
+
+    /** Returns the mean of the median latencies from each query that has one. */
+    private static List<@Nullable Number> medians(HistoryStore store) {
+        String metric = "latencyP50Millis";
+        List<SessionRow> sessions = store.sessions(HistoryFilter.ALL, 1);
+        return Arrays.asList(
+                store.trends(HistoryFilter.ALL, Period.MONTH, List.of())
+                        .get(0)
+                        .points()
+                        .get(0)
+                        .means()
+                        .get(metric),
+                store.medians(sessions).get(sessions.get(0).session()),
+                store.settings(sessions.get(0), 1).get(0).latencyP50Millis(),
+                store.means(scenario("nodes: 3").name(), metric).stream()
+                        .map(ScenarioMean::mean)
+                        .findFirst()
+                        .orElse(null));
     }
 
     private static Scenario scenario(String fields) {

@@ -6,14 +6,13 @@ import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.node.Internal;
 import dev.lockstep.page.Fact;
 import dev.lockstep.page.Facts;
+import dev.lockstep.results.Frame;
+import dev.lockstep.results.FrameBuilder;
 import dev.lockstep.results.NoteText;
 import dev.lockstep.results.Outcome;
-import dev.lockstep.results.ReportNumbers;
-import dev.lockstep.results.TextTable;
 import dev.lockstep.scenario.FittedCosts;
 import dev.lockstep.sweep.Axis;
 import dev.lockstep.sweep.Cell;
-import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.FitRange;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,7 +20,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -55,12 +53,8 @@ public final class FitRangeReport {
                     .notes(fits.stream()
                             .map(fit -> NoteText.PREFIX + "fit error: " + which(fit) + fit.errorText())
                             .toList());
-            outcome.fields(fields())
-                    .details()
-                    .section("Fitted costs")
-                    .table(table(FitRangeReport::title))
-                    .gap()
-                    .add(new Facts(facts()));
+            outcome.fields(fields()).detail("fits", "Fitted costs", table());
+            outcome.details().section("Limits of the fitted costs").gap().add(new Facts(facts()));
         }
     }
 
@@ -94,10 +88,7 @@ public final class FitRangeReport {
         return number(range.low()) + " to " + (range.isOpenEnded() ? "above " : "") + number(range.high());
     }
 
-    Map<String, Object> fields() {
-        if (fits.isEmpty()) {
-            return Map.of();
-        }
+    private Map<String, Object> fields() {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("ranges", ranges.stream().map(FitRangeReport::toJson).toList());
         json.put(
@@ -137,20 +128,19 @@ public final class FitRangeReport {
         return json;
     }
 
-    private TextTable table(Function<FitRange, String> name) {
-        TextTable table = new TextTable();
-        varying.forEach(axis -> table.text(axis.path()));
-        table.text("metric").figures("best fit", "range over fits");
-        for (FitRange range : ranges) {
-            List<String> row = new ArrayList<>();
-            varying.forEach(axis -> row.add(range.cell().parameters().getOrDefault(axis.path(), "")));
-            Estimate best = range.best();
-            row.add(name.apply(range));
-            row.add(best == null ? ReportNumbers.NONE : best.meanText(FitRangeReport::number));
-            row.add(range.whyAbsent().map(reason -> "none: " + reason).orElseGet(() -> span(range)));
-            table.row(row.toArray(new String[0]));
-        }
-        return table;
+    private Frame table() {
+        FrameBuilder<FitRange> table = Frame.rowsOf(ranges);
+        varying.forEach(axis ->
+                table.label(axis.path(), range -> range.cell().parameters().getOrDefault(axis.path(), "")));
+        return table.label("metric", FitRangeReport::title)
+                .number("best", "best fit", FitRange::best)
+                .text(
+                        "range",
+                        "range over fits",
+                        range -> range.whyAbsent()
+                                .map(reason -> "none: " + reason)
+                                .orElseGet(() -> span(range)))
+                .build();
     }
 
     private static String number(double value) {
@@ -158,9 +148,6 @@ public final class FitRangeReport {
     }
 
     private List<Fact> facts() {
-        if (fits.isEmpty()) {
-            return List.of();
-        }
         List<Fact> facts = new ArrayList<>();
         facts.add(new Fact(
                 "range",

@@ -55,7 +55,7 @@ public final class HistoryCommand extends Subcommand {
         } else if (list.sessions().isEmpty()) {
             session.out().println("no session" + (filter.equals(HistoryFilter.ALL) ? " yet" : " matches"));
         } else {
-            new HistoryReport(list).print(session.out());
+            session.out().println(HistoryReport.of(list));
         }
         return ExitCode.HELD;
     }

@@ -4,6 +4,7 @@ import dev.lockstep.cli.CommandSession.SharedOption;
 import dev.lockstep.cli.ExitCode;
 import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
+import dev.lockstep.data.NumberFormats;
 import dev.lockstep.history.HistoryStore;
 import dev.lockstep.history.SessionList;
 import dev.lockstep.history.SessionRow;
@@ -55,10 +56,9 @@ public final class HistoryPruneCommand extends Subcommand {
             session.out().println("no session is older than " + age);
             return ExitCode.HELD;
         }
-        new HistoryReport(list).print(session.out());
+        session.out().println(HistoryReport.of(list));
         long runs = old.stream().mapToLong(SessionRow::runs).sum();
-        String what = old.size() + (old.size() == 1 ? " session" : " sessions") + " with " + runs
-                + (runs == 1 ? " run" : " runs");
+        String what = NumberFormats.counted(old.size(), "session") + " with " + NumberFormats.counted(runs, "run");
         session.out().println(isConfirmed ? what + " deleted" : what + " would be deleted; add --yes to confirm");
         return ExitCode.HELD;
     }

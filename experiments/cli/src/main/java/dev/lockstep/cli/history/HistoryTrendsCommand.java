@@ -1,28 +1,28 @@
 package dev.lockstep.cli.history;
 
+import com.google.common.collect.Lists;
 import dev.lockstep.cli.CommandSession.SharedOption;
 import dev.lockstep.cli.ExitCode;
 import dev.lockstep.cli.OptionValues;
 import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
 import dev.lockstep.data.InvalidInputException;
-import dev.lockstep.data.NumberFormats;
 import dev.lockstep.history.HistoryFilter;
 import dev.lockstep.history.HistoryStore;
 import dev.lockstep.history.Period;
 import dev.lockstep.history.Trend;
-import dev.lockstep.history.TrendAlert;
+import dev.lockstep.history.report.TrendGate;
+import dev.lockstep.history.report.TrendGate.FailOn;
 import dev.lockstep.history.report.TrendReport;
-import dev.lockstep.history.report.TrendsPage;
 import dev.lockstep.metric.MetricConstants;
 import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.protocol.Metric;
+import dev.lockstep.results.Outcome;
 import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -42,7 +42,7 @@ import picocli.CommandLine.Option;
             "  REVISION  WORSE or CHANGED, but the simulator's behaviour has changed too",
             "",
             "Alerts affect the exit code only with --fail-on, which exits with 2 if it has nothing to examine,",
-            "and with 4 if the previous period has no comparable value, or is of another runtime revision."
+            "and with 4 if one of the last two periods has no mean, or they differ in their runtime revision."
         })
 public final class HistoryTrendsCommand extends Subcommand {
 
@@ -96,94 +96,23 @@ public final class HistoryTrendsCommand extends Subcommand {
         int days = days();
         LocalDateTime since = LocalDateTime.now(ZoneOffset.UTC).minusDays(days);
         HistoryFilter filter = new HistoryFilter(scenario, protocol, null, since, false);
-        List<String> shown;
-        List<Trend> trends;
-        boolean isComplete;
+        Outcome outcome;
         try (HistoryStore store = session.openHistory()) {
-            MetricRegistry metrics = store.metrics();
-            measures = MetricConstants.select(measures, () -> metrics).names();
-            shown = measures.isEmpty()
-                    ? Trend.USUAL_MEASURES
-                    : measures.stream()
-                            .map(name -> metrics.require("--measure", name).name())
+            MetricRegistry known = store.metrics();
+            List<String> named = MetricConstants.select(measures, () -> known).names();
+            List<Metric> metrics = (named.isEmpty() ? Trend.USUAL_MEASURES : named)
+                    .stream()
+                            .map(name -> known.require("--measure", name))
                             .distinct()
                             .toList();
-            trends = store.trends(filter, period, shown);
-            isComplete = store.isComplete();
-        }
-        if (session.isJson()) {
-            session.printJson(Map.of("trends", trends));
-        } else if (trends.isEmpty()) {
-            session.out().println("no run of the last " + NumberFormats.counted(days, "day") + " matches");
-        } else {
-            trends.forEach(trend -> new TrendReport(trend, shown).print(session.out()));
-        }
-        session.reports().writePages(command -> TrendsPage.of(trends, shown, period, days, command));
-        return failOn.isEmpty() ? ExitCode.HELD : verdict(trends, shown, isComplete);
-    }
-
-    /** The absence of an alert is a pass only for the runs and metrics that were examined. */
-    private int verdict(List<Trend> trends, List<String> shown, boolean isComplete) {
-        if (trends.stream().anyMatch(this::fails)) {
-            return ExitCode.FAILED;
-        } else if (!isComplete) {
-            return ExitCode.noVerdict("some runs could not be imported", session);
-        } else if (trends.isEmpty()) {
-            return ExitCode.noVerdict("--fail-on has no run to examine", session);
-        } else if (failOn.stream().allMatch(rule -> rule == FailOn.OUTLIERS || rule == FailOn.ERRORS)) {
-            return ExitCode.HELD;
-        }
-        for (String name : measures.isEmpty() ? List.<String>of() : shown) {
-            if (trends.stream().noneMatch(trend -> trend.hasLatestValue(name))) {
-                return ExitCode.noVerdict("--measure " + name + " has no value in any latest period", session);
+            List<String> names = Lists.transform(metrics, Metric::name);
+            List<Trend> trends = store.trends(filter, period, names);
+            outcome = TrendReport.of(trends, metrics, period, days);
+            if (!failOn.isEmpty()) {
+                new TrendGate(failOn, names, !named.isEmpty()).judge(trends, store.isComplete(), outcome);
             }
         }
-        boolean isUndecided = false;
-        for (Trend trend : trends) {
-            List<String> uncompared = trend.uncompared(shown);
-            if (!uncompared.isEmpty()) {
-                isUndecided = true;
-                session.warn("undecided: " + new TrendReport(trend, shown).title()
-                        + " has no comparable value in the previous period for " + String.join(", ", uncompared));
-            }
-        }
-        if (trends.stream().anyMatch(Trend::endsAcrossRevisions)) {
-            session.warn(
-                    "undecided: the latest runs differ from the previous ones, which are of another runtime revision");
-            isUndecided = true;
-        }
-        return isUndecided ? ExitCode.UNDECIDED : ExitCode.HELD;
-    }
-
-    /** Returns whether a {@code --fail-on} rule matches an alert for the latest period. Earlier periods are ignored. */
-    private boolean fails(Trend trend) {
-        return !trend.points().isEmpty()
-                && trend.alerts().stream()
-                        .filter(alert -> alert.from()
-                                .equals(trend.points()
-                                        .get(trend.points().size() - 1)
-                                        .from()))
-                        .anyMatch(alert -> failOn.stream().anyMatch(rule -> rule.covers(alert.rule())));
-    }
-
-    /** The values of {@code --fail-on}: a specific alert, or any that is about the system. */
-    enum FailOn {
-        ALERT,
-        OUTLIERS,
-        ERRORS,
-        WORSE,
-        CHANGED,
-        MISSING;
-
-        boolean covers(TrendAlert.Rule rule) {
-            return (this == ALERT && rule != TrendAlert.Rule.REVISION)
-                    || name().equals(rule.name())
-                    || (this == WORSE && rule == TrendAlert.Rule.MISSING);
-        }
-
-        @Override
-        public String toString() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        session.print(outcome);
+        return ExitCode.of(outcome, session);
     }
 }

@@ -1,63 +1,53 @@
 package dev.lockstep.history.report;
 
+import com.google.common.base.Strings;
 import dev.lockstep.history.SessionList;
 import dev.lockstep.history.SessionRow;
+import dev.lockstep.page.Tone;
+import dev.lockstep.results.Frame;
+import dev.lockstep.results.FrameText;
 import dev.lockstep.results.ReportNumbers;
-import dev.lockstep.results.TextTable;
-import java.io.PrintStream;
-import org.jspecify.annotations.Nullable;
 
-/** A table of the sessions in the run database, newest first. */
+/** The table of the sessions in the run database. */
 public final class HistoryReport {
 
     private static final int UP_TO_MINUTE = "2026-11-21T14:30".length();
 
-    private final SessionList list;
+    private HistoryReport() {}
 
-    public HistoryReport(SessionList list) {
-        this.list = list;
+    /** Returns a line for each session, however wide, so that a script can filter them. */
+    public static String of(SessionList list) {
+        Frame table = Frame.rowsOf(list.sessions())
+                .label("id", SessionRow::shortId)
+                .label(
+                        "started, UTC",
+                        session ->
+                                session.startedAt().substring(0, UP_TO_MINUTE).replace('T', ' '))
+                .label("command", SessionRow::kind)
+                .label("subject", SessionRow::subject)
+                .number("runs", "runs", HistoryReport::runs)
+                .text(
+                        "outcome",
+                        "outcome",
+                        session -> list.verdictOf(session).text()
+                                + (list.invalidTimings().contains(session.session()) ? ", invalid timings" : ""))
+                .number("throughput", "op/s", SessionRow::operationsPerSecond)
+                .number(
+                        "p99",
+                        "p99 (ms)",
+                        session -> StoredMetrics.marked(
+                                session.latencyP99Millis(), list.lowerBounds().contains(session.session())))
+                .text("commit", "commit", session -> session.commit() + (session.changed() ? ", changed" : ""))
+                .text("fingerprint", "fingerprint", session -> Strings.nullToEmpty(session.fingerprint()))
+                .build();
+        return FrameText.table(table).toString();
     }
 
-    /** Prints the table. */
-    public void print(PrintStream out) {
-        TextTable table = new TextTable()
-                .text("id", "started, UTC", "command", "subject")
-                .figures("runs")
-                .text("outcome")
-                .figures("op/s", "p99, ms")
-                .text("commit", "fingerprint");
-        for (SessionRow session : list.sessions()) {
-            table.row(
-                    session.shortId(),
-                    minute(session.startedAt()),
-                    session.kind(),
-                    session.subject(),
-                    runs(session),
-                    list.verdictOf(session).text()
-                            + (list.invalidTimings().contains(session.session()) ? ", invalid timings" : ""),
-                    format(session.operationsPerSecond()),
-                    (session.latencyP99Millis() != null && list.lowerBounds().contains(session.session())
-                                    ? ReportNumbers.ABOVE
-                                    : "")
-                            + format(session.latencyP99Millis()),
-                    session.commit() + (session.changed() ? ", changed" : ""),
-                    session.fingerprint() == null ? "" : session.fingerprint());
-        }
-        out.println(table);
-    }
-
-    /** Truncates an ISO 8601 timestamp to the minute. */
-    static String minute(String time) {
-        return time.substring(0, UP_TO_MINUTE).replace('T', ' ');
-    }
-
-    private static String runs(SessionRow session) {
+    private static Object runs(SessionRow session) {
         Integer planned = session.runsPlanned();
-        return ReportNumbers.integer(session.runs())
-                + (planned == null || planned <= session.runs() ? "" : " of " + ReportNumbers.integer(planned));
-    }
-
-    private static String format(@Nullable Double value) {
-        return value == null ? "" : ReportNumbers.hundredths(value);
+        return planned == null || planned <= session.runs()
+                ? session.runs()
+                : new Frame.Text(
+                        ReportNumbers.integer(session.runs()) + " of " + ReportNumbers.integer(planned), Tone.PLAIN);
     }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.history.report;
 
+import com.google.common.base.Strings;
 import dev.lockstep.history.RunRow;
 import dev.lockstep.history.RunThresholds;
 import dev.lockstep.history.SessionRow;
@@ -8,8 +9,9 @@ import dev.lockstep.history.StoredRunResult;
 import dev.lockstep.metric.ResourceNoise;
 import dev.lockstep.page.Tone;
 import dev.lockstep.recording.RunLine;
+import dev.lockstep.results.Frame;
+import dev.lockstep.results.FrameText;
 import dev.lockstep.results.ReportNumbers;
-import dev.lockstep.results.TextTable;
 import dev.lockstep.results.UndecidedText;
 import dev.lockstep.sweep.RunFigures;
 import java.io.PrintStream;
@@ -72,7 +74,7 @@ public final class SessionReport {
         if (runs.size() == 1) {
             printOnly(runs.get(0), out);
         } else {
-            out.println(table());
+            out.println(FrameText.table(table()));
         }
         if (runs.size() < session.runs()) {
             out.println("the first " + runs.size() + " of " + ReportNumbers.integer(session.runs()) + " runs");
@@ -80,7 +82,7 @@ public final class SessionReport {
     }
 
     private void printOnly(RunRow run, PrintStream out) {
-        out.println("scenario " + run.scenario() + "   " + parameters(run) + "   seed " + run.seed());
+        out.println("scenario " + run.scenario() + "   " + parameters(run.parameters()) + "   seed " + run.seed());
         if (run.violation() != null) {
             out.println("A CHECK FAILED: " + run.violation());
         }
@@ -94,36 +96,30 @@ public final class SessionReport {
         thresholdsOf(run)
                 .outcomes()
                 .forEach(one -> out.println("threshold    " + one.threshold() + "  " + one.outcome()));
-        TextTable table = new TextTable().text("metric").figures("value");
-        run.figures()
-                .forEach((name, value) ->
-                        table.row(name, StoredMetrics.above(run.figures(), name) + ReportNumbers.of(value)));
-        out.println(table);
+        out.println(FrameText.table(Frame.rowsOf(run.figures().keySet())
+                .label("metric", name -> name)
+                .number("value", "value", name -> StoredMetrics.of(run, name))
+                .build()));
     }
 
-    private String table() {
-        TextTable table = new TextTable()
-                .figures("run")
-                .text("scenario", "parameters", "clock")
-                .figures("seed")
-                .text("outcome")
-                .figures("op/s", "p50, ms", "p99, ms", "CPU, s")
-                .text("fingerprint");
-        for (RunRow run : runs) {
-            table.row(
-                    run.run().substring(run.run().indexOf('/') + 1),
-                    run.scenario(),
-                    parameters(run),
-                    run.clock(),
-                    String.valueOf(run.seed()),
-                    outcome(run) + (ResourceNoise.showsInterference(run.figures()) ? ", invalid timings" : ""),
-                    format(run.figures().get(RunFigures.OPERATIONS_PER_SECOND)),
-                    format(run, RunFigures.LATENCY_P50),
-                    format(run, RunFigures.LATENCY_P99),
-                    format(run.cpuSeconds()),
-                    run.fingerprint() == null ? "" : run.fingerprint());
-        }
-        return table.toString();
+    private Frame table() {
+        return Frame.rowsOf(runs)
+                .label("run", run -> run.run().substring(run.run().indexOf('/') + 1))
+                .label("scenario", RunRow::scenario)
+                .label("parameters", run -> parameters(run.parameters()))
+                .label("clock", RunRow::clock)
+                .label(Frame.SEED, RunRow::seed)
+                .text(
+                        "outcome",
+                        "outcome",
+                        run -> outcome(run)
+                                + (ResourceNoise.showsInterference(run.figures()) ? ", invalid timings" : ""))
+                .number("throughput", "op/s", run -> StoredMetrics.of(run, RunFigures.OPERATIONS_PER_SECOND))
+                .number("p50", "p50 (ms)", run -> StoredMetrics.of(run, RunFigures.LATENCY_P50))
+                .number("p99", "p99 (ms)", run -> StoredMetrics.of(run, RunFigures.LATENCY_P99))
+                .number("cpu", "CPU (s)", RunRow::cpuSeconds)
+                .text("fingerprint", "fingerprint", run -> Strings.nullToEmpty(run.fingerprint()))
+                .build();
     }
 
     private RunThresholds thresholdsOf(RunRow run) {
@@ -141,10 +137,6 @@ public final class SessionReport {
                 + bounds.text();
     }
 
-    private static String format(RunRow run, String metric) {
-        return StoredMetrics.above(run.figures(), metric) + format(run.figures().get(metric));
-    }
-
     private static String checks(RunRow run) {
         if (!run.held()) {
             return "failed";
@@ -160,13 +152,5 @@ public final class SessionReport {
         return parameters.entrySet().stream()
                 .map(parameter -> parameter.getKey() + "=" + parameter.getValue())
                 .collect(Collectors.joining(" "));
-    }
-
-    private static String parameters(RunRow run) {
-        return parameters(run.parameters());
-    }
-
-    private static String format(@Nullable Double value) {
-        return value == null ? "" : ReportNumbers.hundredths(value);
     }
 }

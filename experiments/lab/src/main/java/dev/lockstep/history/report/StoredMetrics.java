@@ -1,15 +1,18 @@
 package dev.lockstep.history.report;
 
+import dev.lockstep.history.RunRow;
 import dev.lockstep.history.StoredRunResult;
 import dev.lockstep.measure.Availability;
 import dev.lockstep.metric.MetricLabel;
 import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.recording.RunLine;
 import dev.lockstep.report.RunHeadlines;
 import dev.lockstep.results.ReportNumbers;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The metrics of a stored run, for comparing it with another. */
 public final class StoredMetrics {
@@ -44,14 +47,22 @@ public final class StoredMetrics {
             if (name.equals(Availability.FRACTION)) {
                 values.put(name, RunHeadlines.percent(value));
             } else if (!name.startsWith(RunLine.LOWER_BOUND) && !MARKS.contains(name)) {
-                values.put(name, above(all, name) + RunHeadlines.number(value));
+                values.put(
+                        name,
+                        (all.containsKey(RunLine.LOWER_BOUND + name) ? ReportNumbers.ABOVE : "")
+                                + RunHeadlines.number(value));
             }
         });
         return values;
     }
 
-    /** Returns the word that precedes a value which is only a lower bound, or else the empty string. */
-    static String above(Map<String, Double> metrics, String name) {
-        return metrics.containsKey(RunLine.LOWER_BOUND + name) ? ReportNumbers.ABOVE : "";
+    /** Returns a stored value with its mark. */
+    static @Nullable Number marked(@Nullable Double value, boolean isLowerBound) {
+        return value == null ? null : LowerBound.when(isLowerBound, value);
+    }
+
+    /** Returns a metric of a run with its mark. */
+    static @Nullable Number of(RunRow run, String name) {
+        return marked(run.figures().get(name), run.figures().containsKey(RunLine.LOWER_BOUND + name));
     }
 }

@@ -1,84 +1,127 @@
 package dev.lockstep.history.report;
 
-import com.google.common.base.Strings;
+import com.google.common.base.Joiner;
+import dev.lockstep.data.NumberFormats;
+import dev.lockstep.history.Period;
 import dev.lockstep.history.Trend;
 import dev.lockstep.history.TrendAlert;
 import dev.lockstep.history.TrendPoint;
-import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.page.Fact;
+import dev.lockstep.page.Facts;
+import dev.lockstep.page.Tone;
+import dev.lockstep.page.Verdict;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.report.Sparkline;
+import dev.lockstep.results.Frame;
+import dev.lockstep.results.FrameText;
+import dev.lockstep.results.Outcome;
 import dev.lockstep.results.ReportNumbers;
 import dev.lockstep.results.TextTable;
 import dev.lockstep.study.Warnings;
-import java.io.PrintStream;
+import dev.lockstep.views.OutcomeText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The report on a scenario's results over time: a row per period, a sparkline per metric, and alerts. */
+/** The outcome of {@code history trends}. Each trend has a table with a row per period, a sparkline per metric, and alerts. */
 public final class TrendReport {
-
-    private static final int RULE_WIDTH = 10;
 
     private static final double PERCENT = 100;
 
-    private final Trend trend;
-    private final List<String> measures;
+    private TrendReport() {}
 
-    /**
-     * Creates a report.
-     *
-     * @param measures the metrics to show as columns
-     */
-    public TrendReport(Trend trend, List<String> measures) {
-        this.trend = trend;
-        this.measures = measures.stream()
-                .map(name ->
-                        MetricRegistry.common().find(name).map(Metric::name).orElse(name))
-                .toList();
+    /** Returns the outcome for the trends of some days, with a column for each metric. */
+    public static Outcome of(List<Trend> trends, List<Metric> metrics, Period period, int days) {
+        String unit = period.name().toLowerCase(Locale.ROOT);
+        String span = "the last " + ReportNumbers.counted(days, "day");
+        Outcome outcome = new Outcome("Trends").json(() -> Map.of("trends", trends));
+        outcome.summary().setUp(span + ", by " + unit);
+        outcome.summary()
+                .verdict(
+                        trends.isEmpty() ? new Verdict(Tone.PLAIN, "no run of " + span + " matches") : verdict(trends));
+        if (!trends.isEmpty()) {
+            outcome.answer("trends", overview(trends, unit));
+        }
+        trends.forEach(trend -> add(trend, metrics, outcome));
+        return outcome;
     }
 
-    /** Prints the table, and a line for each alert. */
-    public void print(PrintStream out) {
-        out.println("scenario " + title());
-        TextTable table = table();
+    private static Verdict verdict(List<Trend> trends) {
+        long alerting = trends.stream()
+                .filter(trend -> trend.latestRules().stream().anyMatch(rule -> rule != TrendAlert.Rule.REVISION))
+                .count();
+        long across = trends.stream().filter(Trend::endsAcrossRevisions).count();
+        return new Verdict(
+                alerting + across > 0 ? Tone.WARNING : Tone.PLAIN,
+                "alerts in the latest period: " + alerting + " of " + ReportNumbers.counted(trends.size(), "trend")
+                        + (across > 0 ? "; not compared across a change of the runtime revision: " + across : ""));
+    }
+
+    private static Frame overview(List<Trend> trends, String unit) {
+        return Frame.rowsOf(trends)
+                .label("trend", TrendReport::title)
+                .number("periods", "periods", trend -> trend.points().size())
+                .number(
+                        "runs",
+                        "runs",
+                        trend -> trend.points().stream()
+                                .mapToLong(TrendPoint::runs)
+                                .sum())
+                .number("alerts", "alerts", trend -> trend.alerts().size())
+                .text("latest", "in the latest period", trend -> Joiner.on(", ").join(trend.latestRules()))
+                .note("a value is the mean of the runs of a " + unit
+                        + ", if all have it, or the best value of a search")
+                .build();
+    }
+
+    private static void add(Trend trend, List<Metric> metrics, Outcome outcome) {
+        Frame periods = Frame.rowsOf(trend.points())
+                .label("period", TrendPoint::from)
+                .number("runs", "runs", TrendPoint::runs)
+                .number("failed", "failed", TrendPoint::failed)
+                .numbers(metrics, TrendReport::value)
+                .build();
+        outcome.detail(title(trend), "", periods).unlisted();
+        TextTable table = FrameText.table(periods);
         if (trend.points().size() > 1) {
-            List<String> bars = new ArrayList<>(List.of("", "", ""));
-            measures.forEach(measure -> bars.add(bars(measure)));
-            table.row(bars.toArray(new String[0]));
+            table.row(Stream.concat(Stream.of("", "", ""), metrics.stream().map(metric -> bars(trend, metric)))
+                    .toArray(String[]::new));
         }
-        out.println(table);
+        outcome.details()
+                .section(title(trend))
+                .pageOnly(() -> TrendChart.of(trend))
+                .pageOnly(table::toTable)
+                .gap()
+                .textOnly(List.of("scenario " + title(trend)))
+                .textOnly(OutcomeText.lines(table))
+                .prose(FrameText.legend(periods));
         trend.alerts()
-                .forEach(alert -> out.println(Strings.padEnd(alert.rule().name(), RULE_WIDTH, ' ') + text(alert)));
-        Warnings.lines(trend.warnings()).forEach(out::println);
-        out.println();
+                .forEach(alert ->
+                        outcome.details().add(Facts.of(new Fact(alert.rule().name(), text(alert)))));
+        outcome.details().prose(Warnings.lines(trend.warnings()));
     }
 
     /** Returns the scenario, its parameters and its clock. */
-    public String title() {
+    static String title(Trend trend) {
         String parameters = SessionReport.parameters(trend.parameters());
         return trend.scenario()
                 + (parameters.isEmpty() ? "" : "   " + parameters)
                 + (trend.clock().equals("virtual") ? "" : "   on real threads");
     }
 
-    TextTable table() {
-        TextTable table = new TextTable().text("from").figures("runs", "failed");
-        measures.forEach(table::figures);
-        for (TrendPoint point : trend.points()) {
-            List<String> cells = new ArrayList<>(
-                    List.of(point.from(), ReportNumbers.integer(point.runs()), ReportNumbers.integer(point.failed())));
-            measures.forEach(measure -> cells.add((point.lowerBounds().containsKey(measure) ? ReportNumbers.ABOVE : "")
-                    + format(point.means().get(measure))
-                    + ReportNumbers.coverage(point.partial().getOrDefault(measure, point.runs()), point.runs())));
-            table.row(cells.toArray(new String[0]));
-        }
-        return table;
+    private static @Nullable Object value(TrendPoint point, Metric metric) {
+        Long withValue = point.partial().get(metric.name());
+        return withValue == null
+                ? StoredMetrics.marked(
+                        point.means().get(metric.name()), point.lowerBounds().containsKey(metric.name()))
+                : new Frame.Text("only in " + NumberFormats.countedOf(withValue, point.runs(), "run"), Tone.WARNING);
     }
 
     /** Describes an alert in one sentence. */
-    static String text(TrendAlert alert) {
+    private static String text(TrendAlert alert) {
         return switch (alert.rule()) {
             case OUTLIERS ->
                 alert.from() + ": the 95th percentile of latency, "
@@ -109,17 +152,13 @@ public final class TrendReport {
         return String.format(Locale.ROOT, "%.2f %%", PERCENT * fraction);
     }
 
-    private String bars(String measure) {
+    private static String bars(Trend trend, Metric metric) {
         List<@Nullable Double> values = new ArrayList<>();
         trend.points()
                 .forEach(point -> values.add(
-                        point.lowerBounds().containsKey(measure)
+                        point.lowerBounds().containsKey(metric.name())
                                 ? null
-                                : point.means().get(measure)));
+                                : point.means().get(metric.name())));
         return Sparkline.of(values);
-    }
-
-    private static String format(@Nullable Double value) {
-        return value == null ? "" : ReportNumbers.of(value);
     }
 }

@@ -1,0 +1,88 @@
+package dev.lockstep.history.report;
+
+import dev.lockstep.history.Trend;
+import dev.lockstep.history.TrendAlert;
+import dev.lockstep.page.Tone;
+import dev.lockstep.page.Verdict;
+import dev.lockstep.results.Outcome;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * The verdict of {@code history trends --fail-on}. The absence of an alert is a pass only for the runs and metrics that were examined.
+ *
+ * @param rules the alerts that fail the gate if the latest period of a trend has one
+ * @param metrics the metrics that are compared with the previous period
+ * @param areRequired whether the user named these metrics, so that each must have a value
+ */
+public record TrendGate(List<FailOn> rules, List<String> metrics, boolean areRequired) {
+
+    /** A specific alert, or any that is about the system. */
+    public enum FailOn {
+        ALERT,
+        OUTLIERS,
+        ERRORS,
+        WORSE,
+        CHANGED,
+        MISSING;
+
+        boolean covers(TrendAlert.Rule rule) {
+            return (this == ALERT && rule != TrendAlert.Rule.REVISION)
+                    || name().equals(rule.name())
+                    || (this == WORSE && rule == TrendAlert.Rule.MISSING);
+        }
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /** Adds the verdict to an outcome; {@code isComplete} says whether all recorded runs were imported. */
+    public void judge(List<Trend> trends, boolean isComplete, Outcome outcome) {
+        if (trends.stream().flatMap(trend -> trend.latestRules().stream()).anyMatch(this::covers)) {
+            outcome.summary().verdict(new Verdict(Tone.BAD, "FAILED: an alert of the latest period matches --fail-on"));
+        } else if (!isComplete) {
+            outcome.withoutVerdict("some runs could not be imported");
+        } else if (trends.isEmpty()) {
+            outcome.withoutVerdict("--fail-on has no run to examine");
+        } else {
+            trends.forEach(trend -> addDoubts(trend, outcome));
+            metrics.stream()
+                    .filter(name -> areRequired && comparesPeriods())
+                    .filter(name -> trends.stream().noneMatch(trend -> trend.hasLatestValue(name)))
+                    .findFirst()
+                    .ifPresent(
+                            name -> outcome.withoutVerdict("--measure " + name + " has no value in any latest period"));
+        }
+        if (outcome.status() == Outcome.Status.WAIVED) {
+            outcome.summary()
+                    .verdict(new Verdict(Tone.GOOD, "passed: no alert of the latest period matches --fail-on"));
+        }
+    }
+
+    private void addDoubts(Trend trend, Outcome outcome) {
+        String prefix = "undecided: " + TrendReport.title(trend);
+        List<String> incomplete = trend.incomplete(this::covers, metrics);
+        if (!incomplete.isEmpty()) {
+            outcome.undecided(prefix + " has no mean in the latest period for " + String.join(", ", incomplete));
+        }
+        List<String> uncompared = trend.uncompared(metrics);
+        if (comparesPeriods() && !uncompared.isEmpty()) {
+            outcome.undecided(
+                    prefix + " has no comparable value in the previous period for " + String.join(", ", uncompared));
+        }
+        if (comparesPeriods() && trend.endsAcrossRevisions()) {
+            outcome.undecided(
+                    prefix + " has runs that differ from the previous ones, which are of another runtime revision");
+        }
+    }
+
+    private boolean comparesPeriods() {
+        return rules.stream().anyMatch(rule -> rule != FailOn.OUTLIERS && rule != FailOn.ERRORS);
+    }
+
+    private boolean covers(TrendAlert.Rule alert) {
+        return rules.stream().anyMatch(rule -> rule.covers(alert));
+    }
+}
