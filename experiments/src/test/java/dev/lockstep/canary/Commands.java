@@ -183,7 +183,8 @@ final class Commands {
                 .forEach(field -> fields.put(field.getKey(), field.getValue().toString()));
         String body = json.write(
                 Map.of("scenario", "raft-quorums", "fields", fields, "thresholds", List.of(subject.bound())));
-        try (LabServer server = new LabServer(new LabServer.Settings("127.0.0.1", 0, null, 1, null), complaint -> {})) {
+        try (LabServer server = new LabServer(
+                new LabServer.Settings("127.0.0.1", 0, null, 1, null), List.of(), Map.of(), complaint -> {})) {
             URI api = URI.create("http://127.0.0.1:" + server.port() + "/api/");
             HttpRequest request = HttpRequest.newBuilder(api.resolve("start?token=" + server.token()))
                     .header("Content-Type", "application/json")

@@ -27,6 +27,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -423,7 +424,7 @@ class StoredRunShortcutsTest {
 
     private String get(String path) throws Exception {
         LabServer.Settings settings = new LabServer.Settings("127.0.0.1", 0, new HistoryFiles(database()), 1, null);
-        try (LabServer server = new LabServer(settings, complaint -> {})) {
+        try (LabServer server = new LabServer(settings, List.of(), Map.of(), complaint -> {})) {
             HttpResponse<String> response = CLIENT.send(
                     HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.port() + path))
                             .header("Authorization", "Bearer " + server.token())

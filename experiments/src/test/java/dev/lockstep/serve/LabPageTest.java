@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -47,7 +49,7 @@ class LabPageTest {
     void aRunIsStartedWatchedStoppedAndComparedOnDesktopAndPhone() throws Exception {
         HistoryFiles history = new HistoryFiles(folder.resolve("history.duckdb"));
         LabServer.Settings settings = new LabServer.Settings("127.0.0.1", 0, history, 2, null);
-        try (LabServer server = new LabServer(settings, complaint -> {})) {
+        try (LabServer server = new LabServer(settings, List.of(), Map.of(), complaint -> {})) {
             URI address = URI.create(addressOf(server));
             runThrough(address, DESKTOP, false);
             runThrough(address, PHONE, true);
@@ -56,7 +58,8 @@ class LabPageTest {
 
     @Test
     void theFirstClickStartsARunWithLoad() throws Exception {
-        try (LabServer server = new LabServer(new LabServer.Settings("127.0.0.1", 0, null, 1, null), complaint -> {})) {
+        try (LabServer server = new LabServer(
+                new LabServer.Settings("127.0.0.1", 0, null, 1, null), List.of(), Map.of(), complaint -> {})) {
             browser().open(URI.create(addressOf(server) + "#/start"), DESKTOP, false);
             await("document.getElementById('field-nodes')");
             press("Start");
@@ -71,7 +74,8 @@ class LabPageTest {
 
     @Test
     void theFormLeadsWithTheShortFieldsAndKeepsEditsUntilItIsReset() throws Exception {
-        try (LabServer server = new LabServer(new LabServer.Settings("127.0.0.1", 0, null, 1, null), complaint -> {})) {
+        try (LabServer server = new LabServer(
+                new LabServer.Settings("127.0.0.1", 0, null, 1, null), List.of(), Map.of(), complaint -> {})) {
             String address = addressOf(server);
             String latency = "field-network.topology.mesh.delay";
             browser().open(URI.create(address + "#/start/raft-quorums"), DESKTOP, false);
@@ -99,8 +103,8 @@ class LabPageTest {
     @Test
     void twoProtocolsRunWithTheSameEditsAndAreCompared() throws Exception {
         HistoryFiles history = new HistoryFiles(folder.resolve("protocols.duckdb"));
-        try (LabServer server =
-                new LabServer(new LabServer.Settings("127.0.0.1", 0, history, 1, null), complaint -> {})) {
+        try (LabServer server = new LabServer(
+                new LabServer.Settings("127.0.0.1", 0, history, 1, null), List.of(), Map.of(), complaint -> {})) {
             browser().open(URI.create(addressOf(server) + "#/start"), DESKTOP, false);
             assertThat(valueOf("field-protocol")).isEqualTo("raft");
             type("field-nodes", "4");
@@ -144,7 +148,8 @@ class LabPageTest {
 
     @Test
     void twoPressesStartOneRunWhoseStateIsFollowedUntilItIsStopped() throws Exception {
-        try (LabServer server = new LabServer(new LabServer.Settings("127.0.0.1", 0, null, 2, null), complaint -> {})) {
+        try (LabServer server = new LabServer(
+                new LabServer.Settings("127.0.0.1", 0, null, 2, null), List.of(), Map.of(), complaint -> {})) {
             browser().open(URI.create(addressOf(server) + "#/start/raft-quorums"), DESKTOP, false);
             await("document.getElementById('field-nodes')");
             // holds each POST until the test releases it
@@ -183,7 +188,8 @@ class LabPageTest {
 
     @Test
     void aBusyDatabaseIsAskedAgainAndALostServerOffersNoStop() throws Exception {
-        try (LabServer server = new LabServer(new LabServer.Settings("127.0.0.1", 0, null, 1, null), complaint -> {})) {
+        try (LabServer server = new LabServer(
+                new LabServer.Settings("127.0.0.1", 0, null, 1, null), List.of(), Map.of(), complaint -> {})) {
             browser().open(URI.create(addressOf(server) + "#/start"), DESKTOP, false);
             await("document.getElementById('field-nodes')");
             browser()
@@ -217,7 +223,8 @@ class LabPageTest {
 
     @Test
     void aTabKeepsItsTokenWithoutACookie() throws Exception {
-        try (LabServer server = new LabServer(new LabServer.Settings("127.0.0.1", 0, null, 1, null), complaint -> {})) {
+        try (LabServer server = new LabServer(
+                new LabServer.Settings("127.0.0.1", 0, null, 1, null), List.of(), Map.of(), complaint -> {})) {
             browser().open(URI.create(addressOf(server) + "#/start"), DESKTOP, false);
             await("document.getElementById('field-nodes')");
 

@@ -67,7 +67,8 @@ class LabServerTest {
 
     private LabServer start(@Nullable URI webhook) {
         HistoryFiles history = new HistoryFiles(folder.resolve("history.duckdb"));
-        server = new LabServer(new LabServer.Settings(LOOPBACK, 0, history, 1, webhook), complaints::add);
+        server = new LabServer(
+                new LabServer.Settings(LOOPBACK, 0, history, 1, webhook), List.of(), Map.of(), complaints::add);
         return server;
     }
 
@@ -146,7 +147,7 @@ class LabServerTest {
     void theTokenIsNewAtEachStartUnlessTheEnvironmentHasOne() {
         LabServer.Settings settings = new LabServer.Settings(LOOPBACK, 0, null, 1, null);
         String chosen = "x".repeat(32);
-        try (LabServer other = new LabServer(settings, complaints::add);
+        try (LabServer other = new LabServer(settings, List.of(), Map.of(), complaints::add);
                 LabServer fixed =
                         new LabServer(settings, List.of(), Map.of("LOCKSTEP_SERVE_TOKEN", chosen), complaints::add)) {
             assertThat(start(null).token()).hasSize(48).isNotEqualTo(other.token());
@@ -391,8 +392,11 @@ class LabServerTest {
     @Test
     void aPortThatIsInUseIsRefused() {
         LabServer first = start(null);
-        assertThatThrownBy(() ->
-                        new LabServer(new LabServer.Settings(LOOPBACK, first.port(), null, 1, null), complaints::add))
+        assertThatThrownBy(() -> new LabServer(
+                        new LabServer.Settings(LOOPBACK, first.port(), null, 1, null),
+                        List.of(),
+                        Map.of(),
+                        complaints::add))
                 .isInstanceOf(InvalidInputException.class)
                 .hasMessageContaining("port=" + first.port() + " must be free");
     }

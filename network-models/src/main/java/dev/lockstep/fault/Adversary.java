@@ -4,9 +4,7 @@ import dev.lockstep.byzantine.Behaviours;
 import dev.lockstep.byzantine.Compromises;
 import dev.lockstep.byzantine.RoundSchedule;
 import dev.lockstep.node.Internal;
-import dev.lockstep.protocol.ByzantineBehaviour;
 import dev.lockstep.protocol.Cluster;
-import java.util.List;
 
 /**
  * The state on which the Byzantine faults of a run operate.
@@ -15,11 +13,6 @@ import java.util.List;
  * @param compromises the currently compromised nodes; the run's nodes must have been created through it
  */
 public record Adversary(Behaviours behaviours, Compromises compromises) {
-
-    /** Returns an adversary with the given protocol behaviours in addition to the protocol-independent ones. */
-    public static Adversary of(List<ByzantineBehaviour> ofProtocol, Cluster cluster) {
-        return new Adversary(new Behaviours(ofProtocol), new Compromises(cluster));
-    }
 
     /** Returns the adversary of a run, which holds the protocol's behaviours to its schema. */
     @Internal

@@ -47,17 +47,8 @@ public final class FaultGenerator {
      * @param roles the roles that faults may target; may be empty
      * @param behaviours the available Byzantine behaviours
      * @param toleratedByzantine the number of Byzantine replicas that the protocol tolerates
+     * @param groups the number of groups. If they share machines, most faults hit a whole machine
      */
-    public FaultGenerator(
-            FaultIntensity intensity,
-            Cluster cluster,
-            List<String> roles,
-            Behaviours behaviours,
-            int toleratedByzantine) {
-        this(intensity, cluster, 1, roles, behaviours, toleratedByzantine);
-    }
-
-    /** Creates a generator for a cluster with groups. If they share machines, most faults hit a whole machine. */
     @Internal
     public FaultGenerator(
             FaultIntensity intensity,

@@ -189,10 +189,6 @@ public final class RegionMatrix {
         return isOneWay ? there.plus(medianRoundTrip(to, from)).dividedBy(2) : there;
     }
 
-    boolean isOneWay() {
-        return isOneWay;
-    }
-
     private Distribution oneWayNanos(int from, int to) {
         return oneWay(regions.get(from), regions.get(to)).nanos();
     }

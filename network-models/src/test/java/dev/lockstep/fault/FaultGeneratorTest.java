@@ -22,12 +22,12 @@ final class FaultGeneratorTest {
 
     private static final Behaviours NONE = new Behaviours(List.of());
 
-    private final FaultGenerator generator = new FaultGenerator(DEFAULTS, CLUSTER, ROLES, NONE, 0);
+    private final FaultGenerator generator = new FaultGenerator(DEFAULTS, CLUSTER, 1, ROLES, NONE, 0);
 
     @Property(tries = 300, seed = "1")
     void everyPlanFitsItsClusterIsInTimeAndHeals(@ForAll long seed, @ForAll @IntRange(min = 1, max = 9) int replicas) {
         Cluster cluster = new Cluster(replicas, 1);
-        FaultPlan plan = new FaultGenerator(DEFAULTS, cluster, ROLES, NONE, 0).generate(seed);
+        FaultPlan plan = new FaultGenerator(DEFAULTS, cluster, 1, ROLES, NONE, 0).generate(seed);
         plan.validate(cluster, ROLES, NONE);
         Duration healAt = DEFAULTS.healAt();
         for (Fault fault : plan.without(plan.size() - 1).faults()) {
@@ -47,7 +47,7 @@ final class FaultGeneratorTest {
     void oneFaultLessOfAKindMovesNoOther(@ForAll long seed) {
         FaultIntensity fewer = LockstepMapper.yaml().readOver(DEFAULTS, "{pauses: 1, partitions: 2, clocks: 0}");
         List<Fault> all = new ArrayList<>(generator.generate(seed).faults());
-        List<Fault> some = new FaultGenerator(fewer, CLUSTER, ROLES, NONE, 0)
+        List<Fault> some = new FaultGenerator(fewer, CLUSTER, 1, ROLES, NONE, 0)
                 .generate(seed)
                 .faults();
         assertThat(all).containsAll(some).hasSize(some.size() + 4);
@@ -56,7 +56,7 @@ final class FaultGeneratorTest {
     @Property(tries = 300, seed = "1")
     void noMoreNodesAreDownThanAllowed(@ForAll long seed) {
         FaultIntensity many = LockstepMapper.yaml().readOver(DEFAULTS, "{crashes: 30, maxDown: 2}");
-        List<Fault> crashes = new FaultGenerator(many, CLUSTER, List.of(), NONE, 0)
+        List<Fault> crashes = new FaultGenerator(many, CLUSTER, 1, List.of(), NONE, 0)
                 .generate(seed).faults().stream()
                         .filter(NodeFault.Crash.class::isInstance)
                         .toList();
@@ -73,8 +73,9 @@ final class FaultGeneratorTest {
     @Property(tries = 100, seed = "1")
     void anOutageTakesAllReplicasTogetherAndMovesNothingElse(@ForAll long seed) {
         FaultIntensity once = LockstepMapper.yaml().readOver(DEFAULTS, "{outages: 1, maxDown: 2}");
-        List<Fault> all =
-                new FaultGenerator(once, CLUSTER, ROLES, NONE, 0).generate(seed).faults();
+        List<Fault> all = new FaultGenerator(once, CLUSTER, 1, ROLES, NONE, 0)
+                .generate(seed)
+                .faults();
         List<Fault> outage = new ArrayList<>(all);
         outage.removeAll(generator.generate(seed).faults());
 

@@ -3,12 +3,15 @@ package dev.lockstep.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lockstep.byzantine.Behaviours;
+import dev.lockstep.byzantine.RoundSchedule;
 import dev.lockstep.host.DropReason;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.host.Transmission;
 import dev.lockstep.network.ModeledNetwork;
 import dev.lockstep.network.NetworkConfig;
 import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.node.TimeUnits;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Roles;
 import java.time.Duration;
@@ -22,7 +25,10 @@ final class FaultInjectorTest {
 
     private static final long SECOND_NANOS = 1_000_000_000L;
     private static final Cluster CLUSTER = new Cluster(5, 1);
-    private static final Adversary ADVERSARY = Adversary.of(List.of(), CLUSTER);
+    private static final Adversary ADVERSARY = Adversary.of(
+            new Behaviours(List.of()),
+            CLUSTER,
+            new RoundSchedule(0, TimeUnits.ONE_SECOND_NANOS, TimeUnits.ONE_SECOND_NANOS));
 
     private final FakeHost host = new FakeHost(6);
     private final ModeledNetwork network = new ModeledNetwork(NetworkConfig.defaults(), CLUSTER, 1);
@@ -340,15 +346,20 @@ final class FaultInjectorTest {
     private List<String> shape(String yaml) {
         FakeHost other = new FakeHost(6);
         ModeledNetwork cut = new ModeledNetwork(NetworkConfig.defaults(), CLUSTER, 1);
-        FaultInjector.install(FaultPlan.fromYaml(yaml), CLUSTER, Roles.NONE, ADVERSARY, cut, other);
+        install(FaultPlan.fromYaml(yaml), Roles.NONE, cut, other);
         other.runUntil(0);
         return reaches(cut);
     }
 
-    private FaultInjector installed = FaultInjector.install(FaultPlan.NONE, CLUSTER, roles, ADVERSARY, network, host);
+    private FaultInjector installed = install(FaultPlan.NONE, roles, network, host);
+
+    private static FaultInjector install(FaultPlan plan, Roles roles, ModeledNetwork network, FakeHost host) {
+        return FaultInjector.install(
+                plan, CLUSTER, roles, ADVERSARY, new NodeInterceptors(plan, CLUSTER), network, host);
+    }
 
     private void install(String yaml) {
-        installed = FaultInjector.install(FaultPlan.fromYaml(yaml), CLUSTER, roles, ADVERSARY, network, host);
+        installed = install(FaultPlan.fromYaml(yaml), roles, network, host);
     }
 
     private FaultPlan run(String yaml) {

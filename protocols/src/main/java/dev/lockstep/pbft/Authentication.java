@@ -31,10 +31,6 @@ final class Authentication {
         return signs;
     }
 
-    Key key() {
-        return key;
-    }
-
     /** Authenticates a message to all other replicas. */
     Authenticator forAll(NodeContext context, long content) {
         if (signs) {

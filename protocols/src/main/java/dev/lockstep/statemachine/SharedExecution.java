@@ -39,19 +39,12 @@ public final class SharedExecution {
     private boolean executing;
 
     /**
-     * Creates a shared execution that starts from the empty state.
+     * Creates a shared execution.
      *
      * @param machines creates state machines in their initial state
      * @param sessionCapacity as in {@link ReplicatedMachine}
      * @param sessionTicks as in {@link ReplicatedMachine}
-     */
-    public SharedExecution(Supplier<? extends StateMachine> machines, int sessionCapacity, int sessionTicks) {
-        this(machines, sessionCapacity, sessionTicks, null);
-    }
-
-    /**
-     * Creates a shared execution for replicas that restore {@code start} before their first entry, or restore nothing
-     * if it is null.
+     * @param start what replicas restore before their first entry; null for the empty state
      */
     public SharedExecution(
             Supplier<? extends StateMachine> machines,

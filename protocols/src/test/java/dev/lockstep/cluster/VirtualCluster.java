@@ -1,7 +1,9 @@
 package dev.lockstep.cluster;
 
+import dev.lockstep.byzantine.Behaviours;
 import dev.lockstep.byzantine.Compromises;
 import dev.lockstep.byzantine.Misbehaviour;
+import dev.lockstep.byzantine.RoundSchedule;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.host.CostModel;
 import dev.lockstep.host.DiskFate;
@@ -13,6 +15,7 @@ import dev.lockstep.host.Transmission;
 import dev.lockstep.kernel.Simulation;
 import dev.lockstep.kernel.SimulationBuilder;
 import dev.lockstep.kernel.StopReason;
+import dev.lockstep.node.TimeUnits;
 import dev.lockstep.protocol.ByzantineBehaviour;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Invoke;
@@ -59,7 +62,10 @@ public abstract class VirtualCluster<C extends VirtualCluster<C>> {
             List<? extends Observer> observers) {
         this.seed = seed;
         this.cluster = cluster;
-        compromises = new Compromises(cluster);
+        compromises = new Compromises(
+                cluster,
+                new Behaviours(List.of()),
+                new RoundSchedule(0, TimeUnits.ONE_SECOND_NANOS, TimeUnits.ONE_SECOND_NANOS));
         protocol.validate(options, cluster);
         SimulationBuilder builder = Simulation.builder()
                 .seed(seed)

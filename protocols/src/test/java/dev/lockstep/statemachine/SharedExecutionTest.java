@@ -22,13 +22,13 @@ class SharedExecutionTest {
     private static final int TICKS = 4;
 
     private final CountingStore store = new CountingStore();
-    private final SharedExecution shared = new SharedExecution(() -> store, SESSIONS, TICKS);
+    private final SharedExecution shared = new SharedExecution(() -> store, SESSIONS, TICKS, null);
 
     @Tag("full")
     @Property(tries = 60, seed = "1")
     void eachReplicaHasTheResultsAndStatesThatItWouldComputeAlone(@ForAll long seed) {
         Random random = new Random(seed);
-        SharedExecution execution = new SharedExecution(KeyValueStore::new, SESSIONS, TICKS);
+        SharedExecution execution = new SharedExecution(KeyValueStore::new, SESSIONS, TICKS, null);
         List<Command> log = new ArrayList<>();
         long[] sessions = new long[4];
         Pair[] replicas = new Pair[4];

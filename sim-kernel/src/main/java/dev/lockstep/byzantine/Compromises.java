@@ -4,7 +4,6 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.NodeFactory;
-import dev.lockstep.node.TimeUnits;
 import dev.lockstep.protocol.Cluster;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,15 +21,7 @@ public final class Compromises {
     private final State[] states;
     private @Nullable DeviationListener listener;
 
-    /** Creates a tracker in which all nodes are correct. */
-    public Compromises(Cluster cluster) {
-        this(
-                cluster,
-                new Behaviours(List.of()),
-                new RoundSchedule(0, TimeUnits.ONE_SECOND_NANOS, TimeUnits.ONE_SECOND_NANOS));
-    }
-
-    /** Creates the tracker for a run with these behaviours. */
+    /** Creates the tracker for a run with these behaviours, in which all nodes begin correct. */
     @Internal
     public Compromises(Cluster cluster, Behaviours behaviours, RoundSchedule schedule) {
         this.cluster = cluster;

@@ -25,31 +25,6 @@ public final class DivergenceFinder {
     }
 
     /**
-     * Returns the first checkpoint of {@code left} that differs from the checkpoint of {@code right} at the same event
-     * count, or empty if there is none.
-     */
-    public static Optional<Checkpoint> firstDifferent(List<Checkpoint> left, List<Checkpoint> right) {
-        int l = 0;
-        int r = 0;
-        while (l < left.size() && r < right.size()) {
-            Checkpoint leftItem = left.get(l);
-            Checkpoint rightItem = right.get(r);
-            if (leftItem.events() == rightItem.events()) {
-                if (!leftItem.equals(rightItem)) {
-                    return Optional.of(leftItem);
-                }
-                l++;
-                r++;
-            } else if (leftItem.events() < rightItem.events()) {
-                l++;
-            } else {
-                r++;
-            }
-        }
-        return Optional.empty();
-    }
-
-    /**
      * Runs both simulations until they diverge, and closes them. Returns the divergence, or empty if they are identical
      * to the end.
      */

@@ -26,7 +26,6 @@ public final class SharedDisk {
     private long batchStartNanos = -1;
     private long busyUntilNanos;
     private long busyNanos;
-    private long fsyncs;
 
     /** Creates an idle disk for this many replicas. */
     public SharedDisk(int replicas) {
@@ -36,11 +35,6 @@ public final class SharedDisk {
     /** Returns the time that the disk needs for all syncs that it has accepted, in nanoseconds. */
     public long busyNanos() {
         return busyNanos;
-    }
-
-    /** Returns the number of batches, each of which has one fsync. */
-    public long fsyncs() {
-        return fsyncs;
     }
 
     /** Returns the lowest disk factor among the replicas. */
@@ -68,7 +62,6 @@ public final class SharedDisk {
             batchStartNanos = Math.max(nowNanos, busyUntilNanos);
             busyUntilNanos = batchStartNanos;
             workNanos += fsyncNanos;
-            fsyncs++;
         }
         long tookNanos = Math.max(0, Math.round(workNanos * factor));
         busyNanos += tookNanos;

@@ -2,61 +2,41 @@ package dev.lockstep.realtime;
 
 import dev.lockstep.host.Observer;
 import dev.lockstep.node.ProtocolEvent;
-import java.util.ArrayList;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The log of all events that observers received in a run, in order: times never decrease, and causes precede their
- * effects. The events are either retained for replay after the run, or streamed to an observer and discarded.
+ * effects. The events are streamed to a reader in chunks, and discarded.
  */
-public final class EventRecord {
+final class EventRecord {
 
     private static final int CHUNK = 4096;
 
-    private final List<Chunk> chunks = new ArrayList<>();
-    private final @Nullable RecordReader reader;
+    private final RecordReader reader;
+    private Chunk chunk = new Chunk();
     private long size;
 
-    /** Creates a record that passes its events to the reader, or retains them if the reader is null. */
-    EventRecord(@Nullable RecordReader reader) {
+    EventRecord(RecordReader reader) {
         this.reader = reader;
     }
 
     /** Returns the number of events. */
-    public long size() {
+    long size() {
         return size;
     }
 
-    /**
-     * Delivers all events to an observer, in order, on the calling thread.
-     *
-     * @throws IllegalStateException if the events were streamed instead of retained
-     */
-    public void replay(Observer observer) {
-        if (reader != null) {
-            throw new IllegalStateException("the event record was discarded");
-        }
-        for (Chunk chunk : chunks) {
-            chunk.replay(observer);
-        }
-    }
-
-    /** Hands the buffered events to the reader, if there is one. */
+    /** Hands the buffered events to the reader. */
     void flush() {
-        if (reader != null) {
-            chunks.forEach(reader::submit);
-            chunks.clear();
+        if (chunk.count > 0) {
+            reader.submit(chunk);
+            chunk = new Chunk();
         }
     }
 
     void add(long timeNanos, int node, ProtocolEvent event) {
-        int within = (int) (size % CHUNK);
-        if (within == 0) {
+        if (chunk.count == CHUNK) {
             flush();
-            chunks.add(new Chunk());
         }
-        chunks.get(chunks.size() - 1).set(within, timeNanos, node, event);
+        chunk.add(timeNanos, node, event);
         size++;
     }
 
@@ -66,11 +46,11 @@ public final class EventRecord {
         private final ProtocolEvent[] events = new ProtocolEvent[CHUNK];
         private int count;
 
-        void set(int index, long timeNanos, int node, ProtocolEvent event) {
-            times[index] = timeNanos;
-            nodes[index] = node;
-            events[index] = event;
-            count = index + 1;
+        void add(long timeNanos, int node, ProtocolEvent event) {
+            times[count] = timeNanos;
+            nodes[count] = node;
+            events[count] = event;
+            count++;
         }
 
         void replay(Observer observer) {

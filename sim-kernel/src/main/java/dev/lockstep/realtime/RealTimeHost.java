@@ -65,7 +65,7 @@ public final class RealTimeHost implements Host, AutoCloseable {
         threads = new NodeThreads(builder.threads);
         deliversDirectly = builder.deliversDirectly;
         reader = builder.recordObserver == null ? null : new RecordReader(builder.recordObserver);
-        record = builder.keepsRecord || reader != null ? new EventRecord(reader) : null;
+        record = reader == null ? null : new EventRecord(reader);
         schedulers = new Schedulers(run, threads, builder.networkThreads);
         transport = builder.transport;
         disks = builder.disks;
@@ -196,17 +196,10 @@ public final class RealTimeHost implements Host, AutoCloseable {
         return router.drops(Inbox.Admission.FULL_INBOX);
     }
 
-    /**
-     * Returns the record of all events so far.
-     *
-     * @throws IllegalStateException if the host was built without an event record
-     */
-    public EventRecord record() {
+    /** Returns the number of events that were {@linkplain RealTimeHostBuilder#streamRecordTo streamed} so far. */
+    public long recordedEvents() {
         confinement.requireAccess();
-        if (record == null) {
-            throw new IllegalStateException("events were not recorded: keepRecord was not set");
-        }
-        return record;
+        return record == null ? 0 : record.size();
     }
 
     /**

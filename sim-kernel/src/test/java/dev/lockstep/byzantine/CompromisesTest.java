@@ -9,6 +9,7 @@ import dev.lockstep.byzantine.Echo.Word;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
+import dev.lockstep.node.TimeUnits;
 import dev.lockstep.node.Timer;
 import dev.lockstep.protocol.ByzantineBehaviour;
 import dev.lockstep.protocol.Cluster;
@@ -28,7 +29,10 @@ final class CompromisesTest {
     private static final Cluster CLUSTER = new Cluster(4, 0);
 
     private final RecordingContext context = new RecordingContext(0);
-    private final Compromises compromises = new Compromises(CLUSTER);
+    private final Compromises compromises = new Compromises(
+            CLUSTER,
+            new Behaviours(List.of()),
+            new RoundSchedule(0, TimeUnits.ONE_SECOND_NANOS, TimeUnits.ONE_SECOND_NANOS));
     private final Node node = compromises.over(unused -> new Echo()).create(context);
 
     CompromisesTest() {

@@ -97,17 +97,4 @@ class DivergenceFinderTest {
         assertThat(divergence.left()).hasToString("#2 at 5 ns: an action from outside");
         assertThat(divergence.right()).isNull();
     }
-
-    @Test
-    void theFirstDifferentCheckpointIsFoundAmongThoseThatBothRunsHave() {
-        Simulation left = questions(7);
-        Simulation right = questions(9);
-        left.runUntil(2000);
-        right.runUntil(2000);
-
-        Checkpoint different = DivergenceFinder.firstDifferent(left.checkpoints(), right.checkpoints())
-                .orElseThrow();
-
-        assertThat(different.timeNanos()).isBetween(720L, 900L);
-    }
 }

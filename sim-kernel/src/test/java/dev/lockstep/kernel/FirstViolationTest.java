@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.lockstep.byzantine.Behaviours;
 import dev.lockstep.byzantine.Compromises;
+import dev.lockstep.byzantine.RoundSchedule;
 import dev.lockstep.check.FailedCode;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.check.InvariantViolation;
@@ -17,6 +19,7 @@ import dev.lockstep.node.Message;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.NodeFactory;
 import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.node.TimeUnits;
 import dev.lockstep.protocol.Cluster;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -149,7 +152,13 @@ class FirstViolationTest {
             }
         });
 
-        assertBad(violationOf(builder(), new Compromises(new Cluster(1, 0)).over(swallowing)));
+        assertBad(violationOf(
+                builder(),
+                new Compromises(
+                                new Cluster(1, 0),
+                                new Behaviours(List.of()),
+                                new RoundSchedule(0, TimeUnits.ONE_SECOND_NANOS, TimeUnits.ONE_SECOND_NANOS))
+                        .over(swallowing)));
     }
 
     @Test

@@ -64,11 +64,22 @@ class RealTimeHostTest {
     void aMessageIsNeverRecordedAsReceivedBeforeItIsSent(Threads threads, int network) {
         int rallies = 50;
         int balls = 300;
+        long[] hits = new long[rallies];
+        long[] lastNanos = {0};
+        Observer inOrder = (time, node, event) -> {
+            assertThat(time).isGreaterThanOrEqualTo(lastNanos[0]);
+            lastNanos[0] = time;
+            if (event instanceof PingPong.Hit ball) {
+                assertThat(ball.number()).isEqualTo(hits[node / 2]++);
+            } else if (event instanceof PingPong.Caught ball) {
+                assertThat(ball.number()).isEqualTo(hits[node / 2] - 1);
+            }
+        };
         host = RealTimeHost.builder()
                 .threads(threads)
                 .networkThreads(network)
                 .observer(stopAt(balls))
-                .keepRecord(true)
+                .streamRecordTo(inOrder)
                 .build();
         for (int pair = 0; pair < rallies; pair++) {
             int left = 2 * pair;
@@ -77,17 +88,6 @@ class RealTimeHostTest {
         }
         host.run(LONG);
 
-        long[] hits = new long[rallies];
-        long[] lastNanos = {0};
-        host.record().replay((time, node, event) -> {
-            assertThat(time).isGreaterThanOrEqualTo(lastNanos[0]);
-            lastNanos[0] = time;
-            if (event instanceof PingPong.Hit ball) {
-                assertThat(ball.number()).isEqualTo(hits[node / 2]++);
-            } else if (event instanceof PingPong.Caught ball) {
-                assertThat(ball.number()).isEqualTo(hits[node / 2] - 1);
-            }
-        });
         assertThat(hits).contains(balls + 1);
     }
 
@@ -269,7 +269,6 @@ class RealTimeHostTest {
         assertThatThrownBy(() -> Threads.pool(0)).hasMessage("threads=0 must be at least 1");
         assertThatThrownBy(() -> RealTimeHost.builder().measureFrom(Duration.ofNanos(-1)))
                 .hasMessage("measureFrom=PT-0.000000001S must not be negative");
-        assertThatThrownBy(host::record).hasMessage("events were not recorded: keepRecord was not set");
 
         host.schedule(0, at -> {
             assertThatThrownBy(() -> at.setCpuFactor(0, 0.5))

@@ -34,9 +34,7 @@ class StreamedRecordTest {
 
         assertThat(received).isEqualTo(IntStream.range(0, EVENTS).boxed().toList());
         assertThat(threads.get(0).isAlive()).isFalse();
-        assertThat(host.record().size()).isEqualTo(EVENTS);
-        assertThatThrownBy(() -> host.record().replay((time, node, event) -> {}))
-                .hasMessage("the event record was discarded");
+        assertThat(host.recordedEvents()).isEqualTo(EVENTS);
     }
 
     @Test

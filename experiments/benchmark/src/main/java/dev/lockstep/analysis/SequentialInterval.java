@@ -45,11 +45,6 @@ final class SequentialInterval {
         return width() <= maxHalfWidth;
     }
 
-    /** Returns the sample size. */
-    long count() {
-        return values.getN();
-    }
-
     /** Returns the absolute or relative half-width of the interval, or infinity if there are fewer than two values. */
     double width() {
         Double halfWidth = values.getN() == 0 ? null : Estimate.of(values).halfWidth();

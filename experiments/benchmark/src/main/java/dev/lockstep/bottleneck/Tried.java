@@ -9,39 +9,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param finding the finding that led to the proposal
  * @param proposal the change
- * @param value the mean of the goal with the change applied; null if there is none
  * @param gain the relative improvement over the original scenario, paired by seed; positive is better; null if it could
  *     not be measured
- * @param probability the p-value of the difference, Holm-adjusted for the number of proposals; null if {@code gain} is
- *     null
  * @param effect the measured effect
  * @param reason why the change is invalid, harmful or not comparable; otherwise empty
- * @param lowerBound whether {@code value} is only a lower bound
  */
 public record Tried(
-        Finding finding,
-        Proposal proposal,
-        @Nullable Double value,
-        @Nullable Estimate gain,
-        @Nullable Double probability,
-        Effect effect,
-        String reason,
-        boolean lowerBound) {
-
-    @Internal
-    public Tried {}
-
-    /** Creates a result whose value is not a lower bound. */
-    public Tried(
-            Finding finding,
-            Proposal proposal,
-            @Nullable Double value,
-            @Nullable Estimate gain,
-            @Nullable Double probability,
-            Effect effect,
-            String reason) {
-        this(finding, proposal, value, gain, probability, effect, reason, false);
-    }
+        Finding finding, Proposal proposal, @Nullable Estimate gain, Effect effect, String reason) {
 
     /** Returns the name of the bottleneck that the proposal addresses. */
     public String limit() {

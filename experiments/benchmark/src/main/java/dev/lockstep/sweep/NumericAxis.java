@@ -105,11 +105,6 @@ public record NumericAxis(String path, String unit, Map<String, Double> numbers)
         return List.copyOf(numbers.keySet());
     }
 
-    /** Returns whether a page draws the axis on a logarithmic scale: its values span a factor of 100, in uneven steps. */
-    public boolean isLogarithmic() {
-        return LogScale.suits(numbers.values(), false);
-    }
-
     private boolean isNodeCount() {
         return path.equals("nodes");
     }

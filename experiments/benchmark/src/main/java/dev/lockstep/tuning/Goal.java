@@ -9,7 +9,6 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.Estimate.Bound;
-import dev.lockstep.sweep.EstimateText;
 import dev.lockstep.threshold.ThresholdMeasure;
 import dev.lockstep.threshold.Unit;
 import java.util.List;
@@ -72,13 +71,6 @@ public record Goal(
         }
         double size = Math.abs(value);
         return NumberFormats.fixedOrSmall(value, size >= 1_000 ? 0 : size >= 10 ? 1 : 3);
-    }
-
-    /** Formats an estimate with its confidence interval, if it has one. */
-    public String text(Estimate estimate) {
-        return measure != null && measure.unit() == Unit.SHARE
-                ? EstimateText.spelledOut(estimate, 100, "%")
-                : EstimateText.spelledOut(estimate, 1, measure == null ? "" : unit());
     }
 
     /**

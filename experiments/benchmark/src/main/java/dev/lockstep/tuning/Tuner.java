@@ -40,17 +40,10 @@ public final class Tuner {
     /**
      * Creates a tuner.
      *
+     * @param source the unbound form of the plan's scenario, to which changes are applied as {@code --set} does
      * @param workers the number of concurrent runs, at least 1; it affects the result only through the time budget
      * @param progress notified after each run, with the number of completed runs and an estimate of the total
-     * @param sink receives the runs one at a time, from any thread
-     */
-    public Tuner(TuningPlan plan, int workers, ProgressListener progress, SweepSink sink) {
-        this(plan, ScenarioTree.asWritten(plan.scenario()), workers, progress, setting -> sink);
-    }
-
-    /**
-     * Creates a tuner that applies its changes to {@code source}, the unbound form of the plan's scenario, as
-     * {@code --set} does.
+     * @param sinks returns the sink of a setting, which receives the runs one at a time, from any thread
      */
     @Internal
     public Tuner(

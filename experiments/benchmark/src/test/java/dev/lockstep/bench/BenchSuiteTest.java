@@ -71,9 +71,6 @@ class BenchSuiteTest {
         assertThat(grades.grade(1)).isEqualTo(Grade.ACCEPTABLE);
         assertThat(grades.grade(2)).isEqualTo(Grade.CRITICAL);
         assertThat(grades.grade(3)).isEqualTo(Grade.MISSED);
-        assertThat(grades.crossed(0)).isEmpty();
-        assertThat(grades.crossed(1)).containsExactly("latency.p99<1us");
-        assertThat(grades.crossed(3)).containsExactly("latency.p99<3us");
     }
 
     @Test

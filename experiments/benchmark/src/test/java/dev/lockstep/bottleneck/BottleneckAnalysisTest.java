@@ -6,16 +6,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.measure.Availability;
 import dev.lockstep.metric.MetricRegistry;
-import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.sweep.Seeds;
+import dev.lockstep.sweep.SweepRun;
 import dev.lockstep.tuning.Goal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,9 +45,14 @@ class BottleneckAnalysisTest {
         return ScenarioTree.of(Scenario.builder("raft").build()).with(all).bind();
     }
 
+    private static BottleneckAnalysis observe(Scenario scenario, Seeds seeds, @Nullable Goal goal, int workers) {
+        List<SweepRun> runs = new ArrayList<>();
+        BottleneckAnalysis.prepareObservation(scenario, seeds, goal, workers).run(runs::add);
+        return BottleneckAnalysis.of(scenario, seeds, goal, runs);
+    }
+
     private static Diagnosis diagnose(Scenario scenario) {
-        BottleneckAnalysis analysis =
-                BottleneckAnalysis.observe(scenario, Seeds.range(1, 3), null, 2, ProgressListener.NONE);
+        BottleneckAnalysis analysis = observe(scenario, Seeds.range(1, 3), null, 2);
         analysis.prepare(2).run(analysis);
         return analysis.diagnosis();
     }
@@ -110,8 +116,8 @@ class BottleneckAnalysisTest {
     private static Diagnosis diagnoseMedian(String change) {
         Scenario scenario = raft(change, "workload={openLoop: {rate: 50, start: 1s, operations: {readShare: 0}}}");
         Goal median = Goal.parse("latency.p50", false, MetricRegistry.common());
-        BottleneckAnalysis analysis = BottleneckAnalysis.observe(
-                scenario, Seeds.range(1, BottleneckAnalysis.defaultSeeds(scenario)), median, 2, ProgressListener.NONE);
+        BottleneckAnalysis analysis =
+                observe(scenario, Seeds.range(1, BottleneckAnalysis.defaultSeeds(scenario)), median, 2);
         analysis.prepare(2).run(analysis);
         return analysis.diagnosis();
     }
@@ -329,11 +335,9 @@ class BottleneckAnalysisTest {
     @Test
     void theDiagnosisIsTheSameForAnyNumberOfWorkers() {
         Scenario scenario = raft("duration=2s", "workload.closedLoop.outstanding=1");
-        BottleneckAnalysis one =
-                BottleneckAnalysis.observe(scenario, Seeds.range(1, 2), null, 1, ProgressListener.NONE);
+        BottleneckAnalysis one = observe(scenario, Seeds.range(1, 2), null, 1);
         one.prepare(1).run(one);
-        BottleneckAnalysis three =
-                BottleneckAnalysis.observe(scenario, Seeds.range(1, 2), null, 3, ProgressListener.NONE);
+        BottleneckAnalysis three = observe(scenario, Seeds.range(1, 2), null, 3);
         three.prepare(3).run(three);
         assertThat(three.diagnosis().tried()).isEqualTo(one.diagnosis().tried());
     }
@@ -342,13 +346,11 @@ class BottleneckAnalysisTest {
     void aGoalThatIsNoFigureOfARunIsRefused() {
         Scenario scenario = raft();
         Goal saturation = Goal.parse("saturation", true, MetricRegistry.common());
-        assertThatThrownBy(() ->
-                        BottleneckAnalysis.observe(scenario, Seeds.range(1, 2), saturation, 1, ProgressListener.NONE))
+        assertThatThrownBy(() -> observe(scenario, Seeds.range(1, 2), saturation, 1))
                 .isInstanceOf(InvalidInputException.class)
                 .hasMessage("--maximize saturation must be a per-run metric, such as throughput, latency.p99 or"
                         + " succeededShare");
-        assertThatThrownBy(
-                        () -> BottleneckAnalysis.observe(scenario, Seeds.range(1, 1), null, 1, ProgressListener.NONE))
+        assertThatThrownBy(() -> observe(scenario, Seeds.range(1, 1), null, 1))
                 .isInstanceOf(InvalidInputException.class)
                 .hasMessageStartingWith("--seeds 1 must be at least two");
     }
@@ -359,12 +361,8 @@ class BottleneckAnalysisTest {
         Scenario scenario = ScenarioTree.parse(
                         "{protocol: pbft, nodes: 4, duration: 9s, workload: {openLoop: {rate: 20}}, faults: [{crash: {node: leader, at: 2s}}]}")
                 .bind();
-        BottleneckAnalysis analysis = BottleneckAnalysis.observe(
-                scenario,
-                Seeds.range(1, 2),
-                Goal.parse("messages", false, MetricRegistry.common()),
-                1,
-                ProgressListener.NONE);
+        BottleneckAnalysis analysis =
+                observe(scenario, Seeds.range(1, 2), Goal.parse("messages", false, MetricRegistry.common()), 1);
         analysis.prepare(1).run(analysis);
 
         assertThat(analysis.diagnosis().advice()).isEmpty();

@@ -16,7 +16,7 @@ class TriedTest {
         Finding finding = new Finding("distance", false, "", List.of(proposal));
         Estimate gain = new Estimate(5, mean, halfWidth, halfWidth);
 
-        assertThat(new Tried(finding, proposal, 1.0, gain, 0.5, Effect.NOTHING, "").isUncertain())
+        assertThat(new Tried(finding, proposal, gain, Effect.NOTHING, "").isUncertain())
                 .isEqualTo(isUncertain);
     }
 }

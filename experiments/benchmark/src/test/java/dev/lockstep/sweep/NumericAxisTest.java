@@ -50,16 +50,6 @@ class NumericAxisTest {
     }
 
     @Test
-    void onlyUnevenValuesThatSpanAFactorOfOneHundredAreRatios() {
-        assertThat(axis("nodes=4,7,10,13").isLogarithmic()).isFalse();
-        assertThat(axis("nodes=4,40,400").isLogarithmic()).isTrue();
-        assertThat(axis("clients=1,8,64").isLogarithmic()).isFalse();
-        assertThat(axis("clients=1,100,200").isLogarithmic()).isFalse();
-        assertThat(axis("timeout=10ms,100ms,1s").isLogarithmic()).isTrue();
-        assertThat(axis("network.loss=0,0.1").isLogarithmic()).isFalse();
-    }
-
-    @Test
     void nodesComeFirstAmongAxesOfNumbers() {
         List<Axis> axes = List.of(Axis.parse("protocol=raft,pbft"), Axis.parse("clients=1,2"), Axis.parse("nodes=4,7"));
         assertThat(NumericAxis.among(axes)).get().extracting(NumericAxis::path).isEqualTo("nodes");

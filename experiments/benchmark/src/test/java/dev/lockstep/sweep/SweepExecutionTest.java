@@ -90,8 +90,8 @@ class SweepExecutionTest {
         expected.removeAll(List.of(
                 RunFigures.OPERATIONS_PER_SECOND_HELD,
                 RunFigures.THROUGHPUT_VARIATION,
-                RunFigures.THROUGHPUT_DEGRADATION,
-                RunFigures.LATENCY_DEGRADATION,
+                "throughputDegradationShare",
+                "latencyDegradationShare",
                 "outageMaxSeconds",
                 "recoveryMaxSeconds",
                 "peakRecoverySeconds",

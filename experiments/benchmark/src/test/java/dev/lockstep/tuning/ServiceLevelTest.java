@@ -37,7 +37,12 @@ class ServiceLevelTest {
                 Seeds.range(1, 2),
                 0.05,
                 Duration.ofHours(1));
-        return new Tuner(plan, 1, ProgressListener.NONE, SweepSink.NONE)
+        return new Tuner(
+                        plan,
+                        ScenarioTree.asWritten(plan.scenario()),
+                        1,
+                        ProgressListener.NONE,
+                        setting -> SweepSink.NONE)
                 .sampling(0)
                 .run();
     }
@@ -73,8 +78,7 @@ class ServiceLevelTest {
         Tuning tuning = minimize("latency.p99", CRASH + OPEN + ", options: {viewChangeTimeout: 20s}", TIMEOUTS);
 
         assertThat(tuning.setting().assignments()).containsExactly("options.viewChangeTimeout=2s");
-        assertThat(tuning.plan().goal().text(Objects.requireNonNull(tuning.start())))
-                .startsWith("above ");
+        assertThat(Objects.requireNonNull(tuning.start()).isLowerBound()).isTrue();
     }
 
     @Test

@@ -25,7 +25,8 @@ class TunerTest {
         Goal goal = Goal.parse("throughput", true, MetricRegistry.of(scenario));
         TuningPlan plan =
                 new TuningPlan(scenario, goal, List.of(), parameters, Seeds.range(1, 2), 0.05, Duration.ofHours(1));
-        return new Tuner(plan, 1, ProgressListener.NONE, SweepSink.NONE);
+        return new Tuner(
+                plan, ScenarioTree.asWritten(plan.scenario()), 1, ProgressListener.NONE, setting -> SweepSink.NONE);
     }
 
     @Tag("ci")

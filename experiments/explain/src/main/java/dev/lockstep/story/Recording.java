@@ -169,13 +169,8 @@ public final class Recording {
      * Runs a scenario and records its events, like {@link #of(Scenario, long, Violation, int, ProgressListener)}.
      *
      * @param follower also receives each event, and returns false to stop the run after it
+     * @param observers further observers of the run
      */
-    @Internal
-    public static Recording followed(Scenario scenario, long seed, Predicate<Dispatch> follower) {
-        return followed(scenario, seed, follower, List.of());
-    }
-
-    /** Like {@link #followed(Scenario, long, Predicate)}, with further observers. */
     @Internal
     public static Recording followed(
             Scenario scenario, long seed, Predicate<Dispatch> follower, List<Observer> observers) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Scenario;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** What a causal trace leaves out. */
@@ -23,7 +24,9 @@ class RelevanceTest {
         Scenario scenario = Scenario.fromYaml(
                 RAFT + "faults: [{partition: {at: 300ms, groups: [[0, 1]]}}, {crash: {node: 0, at: 400ms}}]");
 
-        assertThat(Recording.followed(scenario, 1, dispatch -> true).story(16).text())
+        assertThat(Recording.followed(scenario, 1, dispatch -> true, List.of())
+                        .story(16)
+                        .text())
                 .contains("crashes")
                 .doesNotContain("network");
     }

@@ -80,20 +80,12 @@ public final class LabServer implements AutoCloseable {
             @Nullable URI webhook) {}
 
     /**
-     * Starts a server.
-     *
-     * @param warnings receives warnings about errors that no response reports
-     * @throws InvalidInputException if the address cannot be bound
-     */
-    public LabServer(Settings settings, Consumer<String> warnings) {
-        this(settings, List.of(), Map.of(), warnings);
-    }
-
-    /**
      * Starts a server for the plug-ins of the context class loader.
      *
      * @param plugInArguments the arguments that load them, which become part of each recorded command
      * @param environment may set the token, which is otherwise random
+     * @param warnings receives warnings about errors that no response reports
+     * @throws InvalidInputException if the address cannot be bound
      */
     public LabServer(
             Settings settings,

@@ -76,7 +76,7 @@ class RestartFromFilesTest {
         Cluster cluster = SCENARIO.cluster();
         PbftProtocol pbft = new PbftProtocol();
         PbftOptions options = (PbftOptions) SCENARIO.options();
-        WorkloadDriver workload = new WorkloadDriver(SCENARIO.workload(), cluster, 1, seed, SCENARIO.duration());
+        WorkloadDriver workload = new WorkloadDriver(SCENARIO.workload(), cluster, 1, false, seed, SCENARIO.duration());
         List<PbftEvent.Answered> replies = new ArrayList<>();
         AtomicReference<RealTimeHost> running = new AtomicReference<>();
         try (RealTimeHost host = RealTimeHost.builder()
@@ -101,7 +101,7 @@ class RestartFromFilesTest {
                 at.stepClock(client, clientClockAhead.toNanos());
                 at.restart(client);
             });
-            workload.start(host);
+            workload.start(host, node -> host);
             host.run(SCENARIO.duration());
         }
         assertThat(replies).as("replies in run " + seed).hasSizeGreaterThanOrEqualTo(OPERATIONS);

@@ -48,10 +48,6 @@ public final class NoteReport {
     }
 
     /** Returns a line for each note. */
-    public List<String> notes() {
-        return notes(ShownMetrics.ALL);
-    }
-
     public List<String> notes(ShownMetrics shown) {
         List<String> lines = new ArrayList<>();
         for (Kind kind : Kind.values()) {

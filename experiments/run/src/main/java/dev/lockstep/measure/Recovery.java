@@ -78,12 +78,8 @@ public final class Recovery implements Invariant {
      *
      * @param healed the time after which no fault is active
      * @param bound the maximum latency of an operation invoked from then on
+     * @param anySuccess shared by the checks of all groups
      */
-    public Recovery(Duration healed, Duration bound) {
-        this(healed, bound, Allowance.NONE, new AnySuccess(), Excuses.WITHOUT_EVIDENCE);
-    }
-
-    /** Creates the check for one of several groups, which share {@code anySuccess}. */
     @Internal
     public Recovery(Duration healed, Duration bound, Allowance allowance, AnySuccess anySuccess, Excuses excuses) {
         this.excuses = excuses;

@@ -21,12 +21,8 @@ public record Prediction(RunResult result, @Nullable Long allocatedBytes) {
      * Simulates a scenario.
      *
      * @param warmUp the initial period that is excluded from the metrics
+     * @param isStopped ends the run early, with a partial result
      */
-    public static Prediction of(Scenario scenario, long seed, Duration warmUp, ProgressListener progress) {
-        return of(scenario, seed, warmUp, progress, () -> false);
-    }
-
-    /** Simulates a scenario, but stops early with a partial result once {@code isStopped} returns true. */
     @Internal
     public static Prediction of(
             Scenario scenario, long seed, Duration warmUp, ProgressListener progress, BooleanSupplier isStopped) {

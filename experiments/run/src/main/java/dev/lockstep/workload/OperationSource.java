@@ -44,10 +44,6 @@ final class OperationSource {
     /** The last value written to each key of a trace; null if the trace has no compare-and-set. */
     private final @Nullable SortedMap<String, Value> lastTraced;
 
-    OperationSource(long seed, OperationMix mix) {
-        this(seed, mix, false, 1, InitialRecords.NONE);
-    }
-
     /** Creates a source for several groups. Keys are assigned to the groups round-robin. */
     OperationSource(long seed, OperationMix mix, int groups, InitialRecords records) {
         this(seed, mix, false, groups, records);

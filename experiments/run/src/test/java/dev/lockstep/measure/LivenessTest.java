@@ -30,7 +30,12 @@ class LivenessTest {
     @Nested
     class RecoveryTest {
 
-        private final Recovery recovery = new Recovery(Duration.ofSeconds(10), Duration.ofSeconds(2));
+        private final Recovery recovery = new Recovery(
+                Duration.ofSeconds(10),
+                Duration.ofSeconds(2),
+                Recovery.Allowance.NONE,
+                new AnySuccess(),
+                new Excuses() {});
 
         @Test
         void operationsBeforeTheHealingMayTakeForEver() {
@@ -54,7 +59,7 @@ class LivenessTest {
                     Duration.ofSeconds(2),
                     new Recovery.Allowance(TimeLimit.DERIVED_RECOVERY, order, Duration.ZERO),
                     new AnySuccess(),
-                    Excuses.WITHOUT_EVIDENCE);
+                    new Excuses() {});
             for (int id = 0; id < 4; id++) {
                 check.observe(id, 3, invoked(id));
             }
@@ -109,7 +114,19 @@ class LivenessTest {
     @Nested
     class WatchdogTest {
 
-        private final Watchdog watchdog = new Watchdog(new Cluster(3, 2), Duration.ofSeconds(5));
+        private static Watchdog watchdog(Cluster cluster, Duration timeout, int quorum) {
+            return new Watchdog(
+                    cluster,
+                    timeout,
+                    new Quorum(cluster.replicas(), quorum, null),
+                    node -> node,
+                    null,
+                    null,
+                    new AnySuccess(),
+                    new Excuses() {});
+        }
+
+        private final Watchdog watchdog = watchdog(new Cluster(3, 2), Duration.ofSeconds(5), 0);
 
         @Test
         void nobodyIsOwedProgressWhileNothingIsAskedFor() {
@@ -134,7 +151,7 @@ class LivenessTest {
 
         @Test
         void nobodyIsBlamedWhileNoQuorumIsConnected() {
-            Watchdog ofMajorities = new Watchdog(new Cluster(3, 1), Duration.ofSeconds(5), 2);
+            Watchdog ofMajorities = watchdog(new Cluster(3, 1), Duration.ofSeconds(5), 2);
             ofMajorities.observe(SECOND_NANOS, 3, invoked(0));
             ofMajorities.observe(2 * SECOND_NANOS, -1, cutOff(0));
             ofMajorities.observe(3 * SECOND_NANOS, -1, cutOff(1));
@@ -148,7 +165,7 @@ class LivenessTest {
 
         @Test
         void aQuorumThatIsLeftOrComesBackMustGetOn() {
-            Watchdog ofMajorities = new Watchdog(new Cluster(3, 1), Duration.ofSeconds(5), 2);
+            Watchdog ofMajorities = watchdog(new Cluster(3, 1), Duration.ofSeconds(5), 2);
             ofMajorities.observe(SECOND_NANOS, 3, invoked(0));
             ofMajorities.observe(2 * SECOND_NANOS, -1, cutOff(0));
             ofMajorities.observe(3 * SECOND_NANOS, -1, cutOff(1));

@@ -17,8 +17,10 @@ class SuccessTimelineTest {
     @Test
     void anOutageThatDoesNotEndHasNoRecovery() {
         succeedEach(1, 0, 20_000);
-        assertThat(timeline.recoverySeconds(20_000 * MILLI_NANOS, 0, END_NANOS)).isNull();
-        assertThat(timeline.isLost(20_000 * MILLI_NANOS, 0, END_NANOS)).isTrue();
+        assertThat(timeline.recoverySeconds(20_000 * MILLI_NANOS, 20_000 * MILLI_NANOS, 0, END_NANOS))
+                .isNull();
+        assertThat(timeline.isLost(20_000 * MILLI_NANOS, 20_000 * MILLI_NANOS, 0, END_NANOS))
+                .isTrue();
     }
 
     @Test
@@ -31,46 +33,53 @@ class SuccessTimelineTest {
         }
         succeedEach(10, 25_001, 30_000);
         succeedEach(1, 30_000, 60_000);
-        assertThat(timeline.recoverySeconds(20_000 * MILLI_NANOS, 0, END_NANOS)).isCloseTo(9.9, within(0.11));
+        assertThat(timeline.recoverySeconds(20_000 * MILLI_NANOS, 20_000 * MILLI_NANOS, 0, END_NANOS))
+                .isCloseTo(9.9, within(0.11));
     }
 
     @Test
     void aFaultThatNobodyFeelsIsOverAtOnce() {
         succeedEach(1, 0, 60_000);
-        assertThat(timeline.recoverySeconds(20_050 * MILLI_NANOS, 0, END_NANOS)).isZero();
+        assertThat(timeline.recoverySeconds(20_050 * MILLI_NANOS, 20_050 * MILLI_NANOS, 0, END_NANOS))
+                .isZero();
     }
 
     @Test
     void aSlowWorkloadIsJudgedInLongerSteps() {
         succeedEach(200, 0, 20_000);
         succeedEach(200, 40_000, 60_000);
-        Double recovery = timeline.recoverySeconds(20_000 * MILLI_NANOS, 0, 45_000 * MILLI_NANOS);
+        Double recovery = timeline.recoverySeconds(20_000 * MILLI_NANOS, 20_000 * MILLI_NANOS, 0, 45_000 * MILLI_NANOS);
         assertThat(recovery).isNull();
         succeedEach(200, 60_000, 100_000);
-        assertThat(timeline.recoverySeconds(20_000 * MILLI_NANOS, 0, 2 * END_NANOS))
+        assertThat(timeline.recoverySeconds(20_000 * MILLI_NANOS, 20_000 * MILLI_NANOS, 0, 2 * END_NANOS))
                 .isBetween(14.0, 20.0);
     }
 
     @Test
     void withoutThroughputBeforeThereIsNoneToComeBack() {
         succeedEach(1, 20_000, 60_000);
-        assertThat(timeline.recoverySeconds(10_000 * MILLI_NANOS, 0, END_NANOS)).isNull();
-        assertThat(timeline.recoverySeconds(20_000 * MILLI_NANOS, 20_000 * MILLI_NANOS, END_NANOS))
+        assertThat(timeline.recoverySeconds(10_000 * MILLI_NANOS, 10_000 * MILLI_NANOS, 0, END_NANOS))
                 .isNull();
-        assertThat(timeline.isLost(10_000 * MILLI_NANOS, 0, END_NANOS)).isFalse();
-        assertThat(timeline.isLost(20_000 * MILLI_NANOS, 20_000 * MILLI_NANOS, END_NANOS))
+        assertThat(timeline.recoverySeconds(
+                        20_000 * MILLI_NANOS, 20_000 * MILLI_NANOS, 20_000 * MILLI_NANOS, END_NANOS))
+                .isNull();
+        assertThat(timeline.isLost(10_000 * MILLI_NANOS, 10_000 * MILLI_NANOS, 0, END_NANOS))
+                .isFalse();
+        assertThat(timeline.isLost(20_000 * MILLI_NANOS, 20_000 * MILLI_NANOS, 20_000 * MILLI_NANOS, END_NANOS))
                 .isFalse();
     }
 
     @Test
     void withoutTimeLeftNobodyCanTellWhetherThroughputIsLost() {
         succeedEach(1, 0, 60_000);
-        assertThat(timeline.isLost(59_600 * MILLI_NANOS, 0, END_NANOS)).isFalse();
-        assertThat(timeline.isLost(70_000 * MILLI_NANOS, 0, END_NANOS)).isFalse();
-        // half a second is enough, and nobody is answered in it
-        assertThat(timeline.isLost(60_000 * MILLI_NANOS, 0, 60_400 * MILLI_NANOS))
+        assertThat(timeline.isLost(59_600 * MILLI_NANOS, 59_600 * MILLI_NANOS, 0, END_NANOS))
                 .isFalse();
-        assertThat(timeline.isLost(60_000 * MILLI_NANOS, 0, 60_500 * MILLI_NANOS))
+        assertThat(timeline.isLost(70_000 * MILLI_NANOS, 70_000 * MILLI_NANOS, 0, END_NANOS))
+                .isFalse();
+        // half a second is enough, and nobody is answered in it
+        assertThat(timeline.isLost(60_000 * MILLI_NANOS, 60_000 * MILLI_NANOS, 0, 60_400 * MILLI_NANOS))
+                .isFalse();
+        assertThat(timeline.isLost(60_000 * MILLI_NANOS, 60_000 * MILLI_NANOS, 0, 60_500 * MILLI_NANOS))
                 .isTrue();
     }
 
@@ -78,10 +87,12 @@ class SuccessTimelineTest {
     void fewClientsThatAreServedAllTheTimeHaveLostNothing() {
         succeedEach(2_000, 0, 30_000);
         succeedEach(3_000, 30_000, 120_000);
-        assertThat(timeline.recoverySeconds(30_000 * MILLI_NANOS, 0, 2 * END_NANOS))
+        assertThat(timeline.recoverySeconds(30_000 * MILLI_NANOS, 30_000 * MILLI_NANOS, 0, 2 * END_NANOS))
                 .isNull();
-        assertThat(timeline.isLost(30_000 * MILLI_NANOS, 0, 2 * END_NANOS)).isFalse();
-        assertThat(timeline.isLost(30_000 * MILLI_NANOS, 0, 4 * END_NANOS)).isTrue();
+        assertThat(timeline.isLost(30_000 * MILLI_NANOS, 30_000 * MILLI_NANOS, 0, 2 * END_NANOS))
+                .isFalse();
+        assertThat(timeline.isLost(30_000 * MILLI_NANOS, 30_000 * MILLI_NANOS, 0, 4 * END_NANOS))
+                .isTrue();
     }
 
     @Test
@@ -90,8 +101,10 @@ class SuccessTimelineTest {
         offerEach(1, 0, 30_000);
         succeedEach(1, 0, 20_000);
         succeedEach(400, 20_000, 60_000);
-        assertThat(timeline.recoverySeconds(20_000 * MILLI_NANOS, 0, END_NANOS)).isNull();
-        assertThat(timeline.isLost(20_000 * MILLI_NANOS, 0, END_NANOS)).isTrue();
+        assertThat(timeline.recoverySeconds(20_000 * MILLI_NANOS, 20_000 * MILLI_NANOS, 0, END_NANOS))
+                .isNull();
+        assertThat(timeline.isLost(20_000 * MILLI_NANOS, 20_000 * MILLI_NANOS, 0, END_NANOS))
+                .isTrue();
     }
 
     @Test
@@ -102,7 +115,8 @@ class SuccessTimelineTest {
         succeedEach(1, 0, 20_000);
         succeedEach(10, 20_000, 31_000);
         succeedEach(100, 31_000, 60_000);
-        assertThat(timeline.recoverySeconds(20_000 * MILLI_NANOS, 0, END_NANOS)).isEqualTo(11);
+        assertThat(timeline.recoverySeconds(20_000 * MILLI_NANOS, 20_000 * MILLI_NANOS, 0, END_NANOS))
+                .isEqualTo(11);
     }
 
     @Test
@@ -110,7 +124,8 @@ class SuccessTimelineTest {
         timeline = new SuccessTimeline(true);
         offerEach(1, 0, 20_000);
         succeedEach(1, 2, 20_002);
-        assertThat(timeline.isLost(20_000 * MILLI_NANOS, 0, END_NANOS)).isFalse();
+        assertThat(timeline.isLost(20_000 * MILLI_NANOS, 20_000 * MILLI_NANOS, 0, END_NANOS))
+                .isFalse();
     }
 
     private void offerEach(int everyMillis, int fromMillis, int untilMillis) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.lockstep.data.ByteSize;
+import dev.lockstep.protocol.InitialRecords;
 import dev.lockstep.protocol.KeyValueOperation;
 import dev.lockstep.protocol.KeyValueOperation.CompareAndSet;
 import dev.lockstep.protocol.KeyValueOperation.Get;
@@ -24,8 +25,8 @@ class OperationSourceTest {
     @Test
     void operationsOfAClientDoNotDependOnOtherClients() {
         OperationMix mix = mix(new Keys(50, KeyChoice.UNIFORM, 0.99), 0.4, new WriteMix(1, 1, 0, 1));
-        OperationSource alone = new OperationSource(7, mix);
-        OperationSource among = new OperationSource(7, mix);
+        OperationSource alone = new OperationSource(7, mix, 1, InitialRecords.NONE);
+        OperationSource among = new OperationSource(7, mix, 1, InitialRecords.NONE);
         for (int index = 0; index < 200; index++) {
             among.operation(1, index, TraceRow.ANY);
             assertThat(among.operation(0, index, TraceRow.ANY)).isEqualTo(alone.operation(0, index, TraceRow.ANY));
@@ -38,8 +39,8 @@ class OperationSourceTest {
         List<KeyValueOperation> first = new ArrayList<>();
         List<KeyValueOperation> second = new ArrayList<>();
         for (int index = 0; index < 20; index++) {
-            first.add(new OperationSource(1, mix).operation(0, index, TraceRow.ANY));
-            second.add(new OperationSource(2, mix).operation(0, index, TraceRow.ANY));
+            first.add(new OperationSource(1, mix, 1, InitialRecords.NONE).operation(0, index, TraceRow.ANY));
+            second.add(new OperationSource(2, mix, 1, InitialRecords.NONE).operation(0, index, TraceRow.ANY));
         }
         assertThat(first).isNotEqualTo(second);
     }
@@ -48,7 +49,8 @@ class OperationSourceTest {
     @Test
     void kindsHaveTheSharesOfTheMix() {
         Map<String, Integer> counts = new TreeMap<>();
-        OperationSource source = new OperationSource(1, mix(Keys.defaults(), 0.5, new WriteMix(4, 3, 2, 1)));
+        OperationSource source =
+                new OperationSource(1, mix(Keys.defaults(), 0.5, new WriteMix(4, 3, 2, 1)), 1, InitialRecords.NONE);
         for (int index = 0; index < DRAWS; index++) {
             counts.merge(source.operation(0, index, TraceRow.ANY).kind(), 1, Integer::sum);
         }
@@ -61,8 +63,10 @@ class OperationSourceTest {
 
     @Test
     void aMixOfReadsOnlyNeverWritesAndOneOfWritesOnlyNeverReads() {
-        OperationSource reads = new OperationSource(1, mix(Keys.defaults(), 1, WriteMix.defaults()));
-        OperationSource writes = new OperationSource(1, mix(Keys.defaults(), 0, WriteMix.defaults()));
+        OperationSource reads =
+                new OperationSource(1, mix(Keys.defaults(), 1, WriteMix.defaults()), 1, InitialRecords.NONE);
+        OperationSource writes =
+                new OperationSource(1, mix(Keys.defaults(), 0, WriteMix.defaults()), 1, InitialRecords.NONE);
         for (int index = 0; index < 10_000; index++) {
             assertThat(reads.operation(0, index, TraceRow.ANY)).isInstanceOf(Get.class);
             assertThat(writes.operation(0, index, TraceRow.ANY)).isInstanceOf(Put.class);
@@ -78,8 +82,8 @@ class OperationSourceTest {
             harmonic += 1.0 / rank;
         }
         Map<String, Integer> counts = new TreeMap<>();
-        OperationSource source =
-                new OperationSource(1, mix(new Keys(keys, KeyChoice.ZIPFIAN, 1), 1, WriteMix.defaults()));
+        OperationSource source = new OperationSource(
+                1, mix(new Keys(keys, KeyChoice.ZIPFIAN, 1), 1, WriteMix.defaults()), 1, InitialRecords.NONE);
         for (int index = 0; index < DRAWS; index++) {
             counts.merge(source.operation(0, index, TraceRow.ANY).key(), 1, Integer::sum);
         }
@@ -90,7 +94,8 @@ class OperationSourceTest {
 
     @Test
     void everyWrittenValueIsUnique() {
-        OperationSource source = new OperationSource(1, mix(Keys.defaults(), 0, WriteMix.defaults()));
+        OperationSource source =
+                new OperationSource(1, mix(Keys.defaults(), 0, WriteMix.defaults()), 1, InitialRecords.NONE);
         Set<String> texts = new HashSet<>();
         for (int client = 0; client < 20; client++) {
             for (int index = 0; index < 500; index++) {
@@ -104,8 +109,8 @@ class OperationSourceTest {
 
     @Test
     void compareAndSetExpectsWhatWasLastMadeForItsKey() {
-        OperationSource source =
-                new OperationSource(1, mix(new Keys(1, KeyChoice.UNIFORM, 0), 0, new WriteMix(1, 0, 1, 0)));
+        OperationSource source = new OperationSource(
+                1, mix(new Keys(1, KeyChoice.UNIFORM, 0), 0, new WriteMix(1, 0, 1, 0)), 1, InitialRecords.NONE);
         Value last = null;
         for (int index = 0; index < 100; index++) {
             KeyValueOperation operation = source.operation(0, index, TraceRow.ANY);
@@ -122,11 +127,12 @@ class OperationSourceTest {
     void valuesHaveTheSizeOfTheMixOrMoreIfTheirTextNeedsIt() {
         OperationMix large = new OperationMix(
                 Keys.defaults(), 0, WriteMix.defaults(), new ValueSize.Uniform(new ByteSize(50), new ByteSize(60)));
-        Put put = (Put) new OperationSource(1, large).operation(0, 0, TraceRow.ANY);
+        Put put = (Put) new OperationSource(1, large, 1, InitialRecords.NONE).operation(0, 0, TraceRow.ANY);
         assertThat(put.value().sizeBytes()).isBetween(50, 60);
         OperationMix tiny =
                 new OperationMix(Keys.defaults(), 0, WriteMix.defaults(), new ValueSize.Fixed(new ByteSize(0)));
-        Value value = ((Put) new OperationSource(1, tiny).operation(0, 0, TraceRow.ANY)).value();
+        Value value =
+                ((Put) new OperationSource(1, tiny, 1, InitialRecords.NONE).operation(0, 0, TraceRow.ANY)).value();
         assertThat(value.sizeBytes()).isEqualTo(value.text().length());
     }
 

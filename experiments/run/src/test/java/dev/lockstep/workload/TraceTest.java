@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.metric.Metrics;
+import dev.lockstep.protocol.InitialRecords;
 import dev.lockstep.protocol.KeyValueOperation;
 import dev.lockstep.protocol.KeyValueOperation.Get;
 import dev.lockstep.protocol.KeyValueOperation.Put;
@@ -45,7 +46,7 @@ class TraceTest {
                         new TraceRow(0, 1, TraceRow.Kind.PUT, "a", 5_000),
                         new TraceRow(500_000_000, 0, TraceRow.Kind.GET, "a", TraceRow.SAMPLED),
                         new TraceRow(2_250_000_000L, TraceRow.NEXT, null, null, TraceRow.SAMPLED));
-        OperationSource source = new OperationSource(1, OperationMix.defaults());
+        OperationSource source = new OperationSource(1, OperationMix.defaults(), 1, InitialRecords.NONE);
         assertThat(source.operation(1, 0, rows.get(0))).isInstanceOfSatisfying(Put.class, put -> {
             assertThat(put.key()).isEqualTo("a");
             assertThat(put.value().sizeBytes()).isEqualTo(5_000);

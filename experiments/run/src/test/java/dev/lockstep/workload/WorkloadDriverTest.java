@@ -207,7 +207,7 @@ class WorkloadDriverTest {
 
         Bench(Workload workload, int clients, Duration serviceTime) {
             Cluster cluster = new Cluster(1, clients);
-            WorkloadDriver driver = new WorkloadDriver(workload, cluster, 1, 1, RUN);
+            WorkloadDriver driver = new WorkloadDriver(workload, cluster, 1, false, 1, RUN);
             simulation = Simulation.builder()
                     .timeLimit(RUN)
                     .observer(driver)
@@ -220,7 +220,7 @@ class WorkloadDriverTest {
             for (int node = 0; node < cluster.size(); node++) {
                 simulation.addNode(context -> new SelfServer(serviceTime));
             }
-            driver.start(simulation);
+            driver.start(simulation, node -> simulation);
         }
 
         List<Invocation> run() {

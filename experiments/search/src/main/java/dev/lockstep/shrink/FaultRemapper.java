@@ -25,12 +25,8 @@ final class FaultRemapper {
      * together with their faults; the last reassigns the faults of the removed replicas to the remaining ones. A
      * partition loses its removed nodes, and is dropped if it no longer separates any. Clients are removed from the
      * highest ID down.
+     * The same replicas are removed from each group.
      */
-    static Stream<FaultPlan> into(FaultPlan plan, Cluster cluster, Cluster smaller) {
-        return into(plan, cluster, smaller, 1);
-    }
-
-    /** Like {@link #into(FaultPlan, Cluster, Cluster)}, removing the same replicas from each group. */
     static Stream<FaultPlan> into(FaultPlan plan, Cluster cluster, Cluster smaller, int groups) {
         int replicas = cluster.replicas() / groups;
         int fewer = smaller.replicas() / groups;

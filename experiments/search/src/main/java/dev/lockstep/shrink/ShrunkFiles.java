@@ -36,13 +36,9 @@ public record ShrunkFiles(Path capsule, Path scenario, Path test) {
      *
      * @param original the file of the original capsule
      * @param shrunk the shrunk capsule
+     * @param isInput the files that the scenario must not replace, so that it gets another name
      * @throws dev.lockstep.data.InvalidInputException if a file cannot be written
      */
-    public static ShrunkFiles write(Path original, Capsule shrunk, Path directory) {
-        return write(original, shrunk, directory, file -> false);
-    }
-
-    /** Like {@link #write(Path, Capsule, Path)}, but chooses another name if the scenario would replace an input. */
     public static ShrunkFiles write(Path original, Capsule shrunk, Path directory, Predicate<Path> isInput) {
         Path usual = directory.resolve(FileNames.derived(PREFIX, run(original), SUFFIX + ".json"));
         // a search that continues replaces the files of its last step

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.node.RuntimeRevision;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,8 +19,8 @@ class HuntFileTest {
     private static final HuntPlan REWORDED = plan("network: {loss: 0.01}, description: reworded");
     private static final HuntPlan DIFFERENT = plan("network: {loss: 0.01, corruption: 0.5}");
 
-    private final ObjectNode content =
-            (ObjectNode) LockstepMapper.json().toTree(HuntFile.of(STORED, Trail.NONE, List.of()));
+    private final ObjectNode content = (ObjectNode) LockstepMapper.json()
+            .toTree(HuntFile.of(STORED, Trail.NONE, List.of(), false, null, RuntimeRevision.LATEST));
 
     @TempDir
     private Path directory;

@@ -40,7 +40,7 @@ class FaultRemapperTest {
     }
 
     private static List<String> texts(FaultPlan plan, int replicas, int fewer) {
-        return FaultRemapper.into(plan, new Cluster(replicas, 1), new Cluster(fewer, 1))
+        return FaultRemapper.into(plan, new Cluster(replicas, 1), new Cluster(fewer, 1), 1)
                 .map(FaultPlan::toString)
                 .toList();
     }

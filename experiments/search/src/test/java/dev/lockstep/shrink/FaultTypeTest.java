@@ -210,7 +210,7 @@ class FaultTypeTest {
         assertThat(FaultSimplifier.complexity(shrunk).roughness())
                 .isLessThan(FaultSimplifier.complexity(example(type)).roughness());
         assertThat(shrunk.targets()).noneMatch(NodeTarget::isRole);
-        assertThat(FaultRemapper.into(FaultPlan.of(example(type)), RAFT.cluster(), new Cluster(4, 1)))
+        assertThat(FaultRemapper.into(FaultPlan.of(example(type)), RAFT.cluster(), new Cluster(4, 1), 1))
                 .anyMatch(plan -> plan.size() == 1)
                 .allSatisfy(plan -> plan.validate(new Cluster(4, 1), List.of("leader"), new Behaviours(List.of())));
     }
@@ -219,7 +219,7 @@ class FaultTypeTest {
     void randomPlansHaveNoKindThatTheTableExcludes() {
         FaultIntensity intensity = LockstepMapper.yaml().readOver(FaultIntensity.defaults(), "byzantine: {faults: 1}");
         FaultGenerator generator =
-                new FaultGenerator(intensity, RAFT.cluster(), List.of(), new Behaviours(List.of()), 1);
+                new FaultGenerator(intensity, RAFT.cluster(), 1, List.of(), new Behaviours(List.of()), 1);
         Stream<FaultType> generated = LongStream.range(0, 30)
                 .mapToObj(generator::generate)
                 .flatMap(plan -> plan.faults().stream())

@@ -21,7 +21,7 @@ class OverloadShrinkingTest {
 
     @Test
     void theRemainingNodesOfASmallerClusterStayOverloaded() {
-        assertThat(FaultRemapper.into(overload("0, 4"), new Cluster(5, 0), new Cluster(3, 0)))
+        assertThat(FaultRemapper.into(overload("0, 4"), new Cluster(5, 0), new Cluster(3, 0), 1))
                 .startsWith(overload("0"));
     }
 

@@ -196,7 +196,7 @@ class ExplainCommandTest {
         Capsule failed = Capsule.of(run, run.execute(ProgressListener.NONE));
         Path capsule = failed.write(folder);
         Path explored = ShrunkFiles.beside(capsule, failed, file -> false).scenario();
-        Path shrunk = ShrunkFiles.write(capsule, failed, folder).scenario();
+        Path shrunk = ShrunkFiles.write(capsule, failed, folder, input -> false).scenario();
 
         assertThat(ShrunkFiles.beside(capsule, failed, explored::equals).scenario())
                 .exists()
@@ -214,18 +214,19 @@ class ExplainCommandTest {
                 .toList();
         Path original = Path.of("capsule-same-seed-1.json");
         Path out = folder.resolve("shrunk");
-        ShrunkFiles first = ShrunkFiles.write(original, failed.get(0), out);
-        ShrunkFiles other = ShrunkFiles.write(original, failed.get(1), out);
+        ShrunkFiles first = ShrunkFiles.write(original, failed.get(0), out, input -> false);
+        ShrunkFiles other = ShrunkFiles.write(original, failed.get(1), out, input -> false);
 
         assertThat(out.toFile().list()).hasSize(6);
-        assertThat(ShrunkFiles.write(original, failed.get(1), out)).isEqualTo(other);
-        assertThat(ShrunkFiles.write(first.capsule(), failed.get(2), out))
+        assertThat(ShrunkFiles.write(original, failed.get(1), out, input -> false))
+                .isEqualTo(other);
+        assertThat(ShrunkFiles.write(first.capsule(), failed.get(2), out, input -> false))
                 .as("a search that continues")
                 .isEqualTo(first);
 
         Files.writeString(other.scenario(), "edited");
         Files.writeString(other.test(), "edited");
-        ShrunkFiles.write(original, failed.get(1), out);
+        ShrunkFiles.write(original, failed.get(1), out, input -> false);
         assertThat(List.of(other.scenario(), other.test()))
                 .allSatisfy(file -> assertThat(file).hasContent("edited"));
     }

@@ -404,7 +404,11 @@ class RealThreadsTest {
 
     private static Comparison passedRun(RealResult real, long seed, long waitedNanos) {
         Prediction virtual = Prediction.of(
-                ECHO.toBuilder().duration(Duration.ofSeconds(5)).build(), seed, Duration.ZERO, ProgressListener.NONE);
+                ECHO.toBuilder().duration(Duration.ofSeconds(5)).build(),
+                seed,
+                Duration.ZERO,
+                ProgressListener.NONE,
+                () -> false);
         ObjectNode tree = (ObjectNode) LockstepMapper.json().toTree(real);
         tree.put("seed", seed)
                 .set("checks", LockstepMapper.json().toTree(virtual.result().checks()));

@@ -48,9 +48,9 @@ class NoteReportTest {
         counts.add("a", List.of(), stored(List.of()));
         NoteReport report = new NoteReport(counts);
 
-        assertThat(report.notes()).singleElement().asString().contains("in 2 of 3 runs of a");
-        String line = report.notes().get(0);
-        assertThat(OutcomePage.blocks(new Summary().notes(report.notes())))
+        assertThat(report.notes(ShownMetrics.ALL)).singleElement().asString().contains("in 2 of 3 runs of a");
+        String line = report.notes(ShownMetrics.ALL).get(0);
+        assertThat(OutcomePage.blocks(new Summary().notes(report.notes(ShownMetrics.ALL))))
                 .containsExactly(new Folded("1 note", List.of(line)));
         assertThat(LockstepMapper.json().write(report.fields()))
                 .containsOnlyOnce(line.substring(NoteText.PREFIX.length()))
@@ -63,7 +63,7 @@ class NoteReportTest {
         String load = "protocol: gossip, duration: 8s, workload: {openLoop: {arrivals: CONSTANT, rate: %d}}";
         NoteCounts few = counts(load.formatted(2));
 
-        assertThat(new NoteReport(few).notes())
+        assertThat(new NoteReport(few).notes(ShownMetrics.ALL))
                 .singleElement()
                 .asString()
                 .matches("note: the p99 latency is the slowest of only \\d+ requests .*throughput.* rest on as few");
@@ -76,7 +76,7 @@ class NoteReportTest {
         NoteCounts counts = counts("protocol: gossip, duration: 8s, network: {latency: 800ms}, deadline: 2s,"
                 + " workload: {openLoop: {rate: 100}}");
 
-        assertThat(new NoteReport(counts).notes())
+        assertThat(new NoteReport(counts).notes(ShownMetrics.ALL))
                 .anyMatch(note -> note.contains("too short for a measurement window, which takes until 25s"))
                 .anyMatch(note -> note.matches(".*a backlog from the start-up .* latency and utilization"));
     }
@@ -166,7 +166,7 @@ class NoteReportTest {
     void theRegionsOfTheLeadersAreCounted() {
         NoteReport pbft = new NoteReport(counts("protocol: pbft, " + WAN));
         assertThat(pbft.facts()).contains(new Fact("leader", "us-east-1 in 2 runs"));
-        assertThat(pbft.notes())
+        assertThat(pbft.notes(ShownMetrics.ALL))
                 .anyMatch(line -> line.contains("pbft's first primary is fixed in us-east-1 in 2 runs"));
     }
 

@@ -219,11 +219,6 @@ public final class Table implements Iterable<Table.Row> {
                 .filter(cell -> !cell.isEmpty());
     }
 
-    /** Returns the one-based line of the header. */
-    public int headerLine() {
-        return header.line();
-    }
-
     /** Returns the columns in order. */
     public List<Column> columns() {
         return List.copyOf(columns);

@@ -46,11 +46,6 @@ public final class MembersCatchUp implements Invariant {
     private long endNanos;
     private long compared;
 
-    /** Creates the check for one run. */
-    public MembersCatchUp(RaftOptions options, int servers, Configuration initial, Synchrony synchrony) {
-        this(options, servers, initial, synchrony, 0);
-    }
-
     /** Creates the check for a run that starts with a snapshot of this size. */
     @Internal
     public MembersCatchUp(

@@ -32,7 +32,7 @@ class StabilityTrackerTest {
             10 * SECOND + StabilityTracker.bound(RaftOptions.DEFAULTS, HOP).toNanos() + 1;
 
     private final Invariant leadership = new SteadyLeadership(RaftOptions.DEFAULTS, 3, THREE, SYNCHRONY);
-    private final Invariant catchUp = new MembersCatchUp(RaftOptions.DEFAULTS, 3, THREE, SYNCHRONY);
+    private final Invariant catchUp = new MembersCatchUp(RaftOptions.DEFAULTS, 3, THREE, SYNCHRONY, 0);
 
     @Test
     void aClusterWithoutALeaderIsNoticedAtTheEndIfNothingHappens() {

@@ -8,8 +8,6 @@ import java.util.List;
 /** Applies the rows of {@link Excuse} to one check of one group. The defaults are for a check outside a scenario, which has no evidence. */
 public interface Excuses {
 
-    Excuses WITHOUT_EVIDENCE = new Excuses() {};
-
     /** Returns whether a row applies to a limit. A rule asks this before it stops its clock. */
     default boolean includes(Excuse excuse, TimeLimit limit) {
         return excuse.appliesTo(limit);

@@ -4,7 +4,6 @@ import com.google.common.collect.Multiset;
 import com.google.common.collect.TreeMultiset;
 import dev.lockstep.data.NameOrder;
 import dev.lockstep.scenario.FaultWindow;
-import dev.lockstep.scenario.RunResult;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -44,17 +43,10 @@ public final class IneffectiveFaults {
     public IneffectiveFaults() {}
 
     /**
-     * Adds a run, unless one of its checks failed.
+     * Adds the faults of a run in which no check failed.
      *
      * @param cell the label of the run's cell, arm or case; empty if there is only one
      */
-    public void add(String cell, RunResult result) {
-        if (result.held()) {
-            add(cell, result.faults());
-        }
-    }
-
-    /** Adds the faults of a run in which no check failed. */
     public void add(String cell, List<FaultWindow> faults) {
         List<Key> keys = new ArrayList<>();
         for (FaultWindow fault : faults) {

@@ -179,9 +179,9 @@ class IneffectiveFaultsTest {
     void runsAreCountedByCell() {
         RunResult missed = run(RAFT + "faults: [{restart: {node: leader, at: 300ms}}]");
         IneffectiveFaults faults = new IneffectiveFaults();
-        faults.add("a", missed);
-        faults.add("a", run(RAFT));
-        faults.add("b", run(RAFT));
+        faults.add("a", missed.faults());
+        faults.add("a", run(RAFT).faults());
+        faults.add("b", run(RAFT).faults());
 
         assertThat(faults.counts())
                 .containsExactly(new IneffectiveFaults.Count(

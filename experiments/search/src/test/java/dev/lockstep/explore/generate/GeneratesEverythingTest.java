@@ -134,6 +134,7 @@ class GeneratesEverythingTest {
         FaultGenerator generator = new FaultGenerator(
                 Objects.requireNonNull(scenario.randomFaults()),
                 scenario.cluster(),
+                1,
                 deployment.roles().names(),
                 behaviours,
                 deployment.survivedByzantine());

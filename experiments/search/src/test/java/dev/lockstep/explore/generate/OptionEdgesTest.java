@@ -9,6 +9,7 @@ import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.raft.RaftOptions;
 import dev.lockstep.scenario.Deployment;
 import dev.lockstep.scenario.KnownFailure;
+import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Scenario;
 import java.util.List;
 import java.util.Set;
@@ -125,7 +126,8 @@ class OptionEdgesTest {
 
     private static boolean isInvalid(Scenario cluster, NumericOption option, long steps) {
         try {
-            Deployment.of(cluster.protocol(), option.with(cluster.options(), steps), cluster.cluster());
+            Deployment.of(
+                    Protocols.named(cluster.protocol()), option.with(cluster.options(), steps), cluster.cluster());
             return false;
         } catch (IllegalArgumentException invalid) {
             return true;

@@ -84,7 +84,9 @@ class MarkedMeansTest {
         Goal goal = Goal.parse("latency.mean", false, MetricRegistry.of(scenario));
         List<Parameter> over = List.of(Parameter.parse("nodes=1,4", ScenarioTree.of(scenario)));
         TuningPlan plan = new TuningPlan(scenario, goal, List.of(), over, Seeds.range(1, 4), 0.05, Duration.ofHours(1));
-        Tuner tuner = new Tuner(plan, 1, ProgressListener.NONE, run -> {}).sampling(0);
+        Tuner tuner = new Tuner(
+                        plan, ScenarioTree.asWritten(plan.scenario()), 1, ProgressListener.NONE, setting -> run -> {})
+                .sampling(0);
         Tuning tuning = tuner.run();
         List<Cell> rows = List.of(Cell.of(0, Map.of(), scenario), Cell.of(1, Map.of(), scenario));
         Outcome outcome = new TuningReport(tuning, tuner, Hints.OPTIONS).outcome(rows, new RunLog(rows), true);

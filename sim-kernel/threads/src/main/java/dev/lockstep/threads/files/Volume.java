@@ -224,10 +224,6 @@ final class Volume {
         modified(path, inode);
     }
 
-    void setAttributes(NodePath path, int mode, long modifiedMillis) throws IOException {
-        setAttributes(path, existing(path), mode, modifiedMillis);
-    }
-
     void setAttributes(NodePath path, Inode inode, int mode, long modifiedMillis) throws IOException {
         if (inode.isSystem()) {
             throw readOnly(path);
