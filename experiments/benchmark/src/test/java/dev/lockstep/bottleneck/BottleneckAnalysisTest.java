@@ -76,19 +76,18 @@ class BottleneckAnalysisTest {
     }
 
     @Test
-    void aMetricThatOneRunLacksHasNoMean() {
+    void noEvidenceAveragesTheOtherRunsIfOneFailedOrHasNoValue() {
         Scenario scenario = raft("duration=2s", "workload.closedLoop.outstanding=1");
-        Scenario down = raft("duration=2s", "faults=[{crash: {node: [0, 1], at: 0s}}]");
         RunResult serving = Runner.run(scenario, 1);
-        List<RunResult> runs = List.of(serving, Runner.run(down, 1));
+        RunResult down = Runner.run(raft("duration=2s", "faults=[{crash: {node: [0, 1], at: 0s}}]"), 1);
+        RunResult failed =
+                Runner.run(Scenario.fromYaml("{protocol: faulty, nodes: 3, duration: 2s, options: {bug: REPLICA}}"), 1);
 
-        assertThat(new ObservedRuns(scenario, List.of(serving)).measure("latencyMeanMillis"))
-                .isPresent();
-        assertThat(new ObservedRuns(scenario, runs).measure("latencyMeanMillis"))
-                .isEmpty();
-        assertThat(BottleneckAnalysis.findings(scenario, runs))
+        assertThat(BottleneckAnalysis.findings(scenario, List.of(serving, down)))
                 .extracting(Finding::evidence)
                 .contains("3 operations are in flight, but a run has no latency");
+        assertThat(BottleneckAnalysis.findings(scenario, List.of(serving, failed)))
+                .isEmpty();
     }
 
     @ParameterizedTest
@@ -197,7 +196,9 @@ class BottleneckAnalysisTest {
                 .map(Finding::evidence)
                 .contains("faults took effect, but downtime was not measured in every run");
         assertThat(new ObservedRuns(idle, List.of(unmeasured, measured)).measure(Availability.DEADLINE))
-                .isEqualTo(new ObservedRuns(idle, List.of(measured)).measure(Availability.DEADLINE));
+                .isEmpty();
+        assertThat(new ObservedRuns(idle, List.of(measured)).measure(Availability.DEADLINE))
+                .isPresent();
     }
 
     @Test

@@ -108,9 +108,7 @@ public final class HistoryTrendsCommand extends Subcommand {
             List<String> names = Lists.transform(metrics, Metric::name);
             List<Trend> trends = store.trends(filter, period, names);
             outcome = TrendReport.of(trends, metrics, period, days);
-            if (!failOn.isEmpty()) {
-                new TrendGate(failOn, names, !named.isEmpty()).judge(trends, store.isComplete(), outcome);
-            }
+            new TrendGate(failOn, names, !named.isEmpty()).judge(trends, store.isComplete(), outcome);
         }
         session.print(outcome);
         return ExitCode.of(outcome, session);

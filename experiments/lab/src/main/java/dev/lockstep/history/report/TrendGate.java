@@ -5,13 +5,16 @@ import dev.lockstep.history.TrendAlert;
 import dev.lockstep.page.Tone;
 import dev.lockstep.page.Verdict;
 import dev.lockstep.results.Outcome;
+import dev.lockstep.results.ReportNumbers;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
- * The verdict of {@code history trends --fail-on}. The absence of an alert is a pass only for the runs and metrics that were examined.
+ * The verdict of {@code history trends}. The absence of an alert is a pass only for the runs and metrics that were examined.
  *
- * @param rules the alerts that fail the gate if the latest period of a trend has one
+ * @param rules the alerts that fail the gate if the latest period of a trend has one; without any, alerts are only counted
  * @param metrics the metrics that are compared with the previous period
  * @param areRequired whether the user named these metrics, so that each must have a value
  */
@@ -40,42 +43,59 @@ public record TrendGate(List<FailOn> rules, List<String> metrics, boolean areReq
 
     /** Adds the verdict to an outcome; {@code isComplete} says whether all recorded runs were imported. */
     public void judge(List<Trend> trends, boolean isComplete, Outcome outcome) {
-        if (trends.stream().flatMap(trend -> trend.latestRules().stream()).anyMatch(this::covers)) {
+        Optional<String> unmeasured = metrics.stream()
+                .filter(name -> areRequired && comparesPeriods())
+                .filter(name -> trends.stream().noneMatch(trend -> trend.hasLatestValue(name)))
+                .findFirst();
+        if (rules.isEmpty()) {
+            outcome.summary().verdict(count(trends));
+        } else if (trends.stream()
+                .flatMap(trend -> trend.latestRules().stream())
+                .anyMatch(this::covers)) {
             outcome.summary().verdict(new Verdict(Tone.BAD, "FAILED: an alert of the latest period matches --fail-on"));
         } else if (!isComplete) {
             outcome.withoutVerdict("some runs could not be imported");
         } else if (trends.isEmpty()) {
             outcome.withoutVerdict("--fail-on has no run to examine");
+        } else if (unmeasured.isPresent()) {
+            outcome.withoutVerdict("--measure " + unmeasured.get() + " has no mean in any latest period");
         } else {
-            trends.forEach(trend -> addDoubts(trend, outcome));
-            metrics.stream()
-                    .filter(name -> areRequired && comparesPeriods())
-                    .filter(name -> trends.stream().noneMatch(trend -> trend.hasLatestValue(name)))
-                    .findFirst()
-                    .ifPresent(
-                            name -> outcome.withoutVerdict("--measure " + name + " has no value in any latest period"));
-        }
-        if (outcome.status() == Outcome.Status.WAIVED) {
-            outcome.summary()
-                    .verdict(new Verdict(Tone.GOOD, "passed: no alert of the latest period matches --fail-on"));
+            List<String> doubts =
+                    trends.stream().flatMap(trend -> doubts(trend).stream()).toList();
+            doubts.forEach(outcome::undecided);
+            if (doubts.isEmpty()) {
+                outcome.summary()
+                        .verdict(new Verdict(Tone.GOOD, "passed: no alert of the latest period matches --fail-on"));
+            }
         }
     }
 
-    private void addDoubts(Trend trend, Outcome outcome) {
+    private static Verdict count(List<Trend> trends) {
+        long alerting = trends.stream()
+                .filter(trend -> trend.latestRules().stream().anyMatch(rule -> rule != TrendAlert.Rule.REVISION))
+                .count();
+        long across = trends.stream().filter(Trend::endsAcrossRevisions).count();
+        return new Verdict(
+                alerting + across > 0 ? Tone.WARNING : Tone.PLAIN,
+                "alerts in the latest period: " + alerting + " of " + ReportNumbers.counted(trends.size(), "trend")
+                        + (across > 0 ? "; not compared across a change of the runtime revision: " + across : ""));
+    }
+
+    private List<String> doubts(Trend trend) {
+        List<String> doubts = new ArrayList<>();
         String prefix = "undecided: " + TrendReport.title(trend);
         List<String> incomplete = trend.incomplete(this::covers, metrics);
         if (!incomplete.isEmpty()) {
-            outcome.undecided(prefix + " has no mean in the latest period for " + String.join(", ", incomplete));
+            doubts.add(prefix + " has no mean in the latest period for " + String.join(", ", incomplete));
         }
         List<String> uncompared = trend.uncompared(metrics);
         if (comparesPeriods() && !uncompared.isEmpty()) {
-            outcome.undecided(
-                    prefix + " has no comparable value in the previous period for " + String.join(", ", uncompared));
+            doubts.add(prefix + " has no comparable value in the previous period for " + String.join(", ", uncompared));
         }
         if (comparesPeriods() && trend.endsAcrossRevisions()) {
-            outcome.undecided(
-                    prefix + " has runs that differ from the previous ones, which are of another runtime revision");
+            doubts.add(prefix + " has runs that differ from the previous ones, which are of another runtime revision");
         }
+        return doubts;
     }
 
     private boolean comparesPeriods() {

@@ -1,7 +1,6 @@
 package dev.lockstep.history.report;
 
 import com.google.common.base.Joiner;
-import dev.lockstep.data.NumberFormats;
 import dev.lockstep.history.Period;
 import dev.lockstep.history.Trend;
 import dev.lockstep.history.TrendAlert;
@@ -9,7 +8,6 @@ import dev.lockstep.history.TrendPoint;
 import dev.lockstep.page.Fact;
 import dev.lockstep.page.Facts;
 import dev.lockstep.page.Tone;
-import dev.lockstep.page.Verdict;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.report.Sparkline;
 import dev.lockstep.results.Frame;
@@ -39,25 +37,13 @@ public final class TrendReport {
         String span = "the last " + ReportNumbers.counted(days, "day");
         Outcome outcome = new Outcome("Trends").json(() -> Map.of("trends", trends));
         outcome.summary().setUp(span + ", by " + unit);
-        outcome.summary()
-                .verdict(
-                        trends.isEmpty() ? new Verdict(Tone.PLAIN, "no run of " + span + " matches") : verdict(trends));
-        if (!trends.isEmpty()) {
+        if (trends.isEmpty()) {
+            outcome.summary().answer(List.of("no run of " + span + " matches"));
+        } else {
             outcome.answer("trends", overview(trends, unit));
         }
         trends.forEach(trend -> add(trend, metrics, outcome));
         return outcome;
-    }
-
-    private static Verdict verdict(List<Trend> trends) {
-        long alerting = trends.stream()
-                .filter(trend -> trend.latestRules().stream().anyMatch(rule -> rule != TrendAlert.Rule.REVISION))
-                .count();
-        long across = trends.stream().filter(Trend::endsAcrossRevisions).count();
-        return new Verdict(
-                alerting + across > 0 ? Tone.WARNING : Tone.PLAIN,
-                "alerts in the latest period: " + alerting + " of " + ReportNumbers.counted(trends.size(), "trend")
-                        + (across > 0 ? "; not compared across a change of the runtime revision: " + across : ""));
     }
 
     private static Frame overview(List<Trend> trends, String unit) {
@@ -117,7 +103,7 @@ public final class TrendReport {
         return withValue == null
                 ? StoredMetrics.marked(
                         point.means().get(metric.name()), point.lowerBounds().containsKey(metric.name()))
-                : new Frame.Text("only in " + NumberFormats.countedOf(withValue, point.runs(), "run"), Tone.WARNING);
+                : new Frame.Text(ReportNumbers.NONE + ReportNumbers.coverage(withValue, point.runs()), Tone.WARNING);
     }
 
     /** Describes an alert in one sentence. */

@@ -12,9 +12,8 @@ import dev.lockstep.metric.Metrics;
 import dev.lockstep.page.Chart;
 import dev.lockstep.page.Page;
 import dev.lockstep.page.Point;
+import dev.lockstep.page.Prose;
 import dev.lockstep.page.Series;
-import dev.lockstep.page.Tone;
-import dev.lockstep.page.Verdict;
 import dev.lockstep.results.Outcome;
 import dev.lockstep.results.Summary;
 import dev.lockstep.views.OutcomeJson;
@@ -67,12 +66,12 @@ class TrendReportTest {
         Outcome outcome = TrendReport.of(List.of(after(partial(0))), List.of(Metrics.LATENCY_P99), Period.DAY, 30);
 
         assertThat(Summary.linesOf(out -> OutcomeText.print(outcome, out)))
-                .anyMatch(line -> line.matches(" *2026-01-02 +10 +0 +only in 9 of 10 runs *"));
+                .anyMatch(line -> line.matches(" *2026-01-02 +10 +0 +– \\(9 of 10 runs\\) *"));
         assertThat(LockstepMapper.json()
                         .toTree(OutcomeJson.of(outcome))
                         .at("/tables/lan/rows/1/values/" + P99)
                         .asText())
-                .isEqualTo("only in 9 of 10 runs");
+                .isEqualTo("– (9 of 10 runs)");
     }
 
     @Test
@@ -105,6 +104,6 @@ class TrendReportTest {
                         .sections()
                         .get(0)
                         .blocks())
-                .containsExactly(new Verdict(Tone.PLAIN, "no run of the last 7 days matches"));
+                .containsExactly(new Prose("no run of the last 7 days matches"));
     }
 }
