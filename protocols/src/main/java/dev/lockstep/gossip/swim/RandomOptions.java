@@ -12,12 +12,7 @@ import java.util.List;
 final class RandomOptions {
 
     private static final double HALF = 0.5;
-
-    /**
-     * The probability of the options that often leave nothing to decide: without reconnection a group may split for
-     * good, and a single founder may stay alone. A property or exploration fails if more than one run in twenty has no verdict.
-     */
-    private static final double UNDECIDABLE = 0.04;
+    private static final int MAX_EVENT_BYTES = 1 << 20;
 
     private RandomOptions() {}
 
@@ -25,7 +20,9 @@ final class RandomOptions {
         Duration period =
                 draw.mostly("period", base.period(), List.of(base.period().multipliedBy(2)));
         int outside = draw.happens("some outside", 0.3) ? (cluster.replicas() + 2) / 2 : 0;
-        KeyedDraw sparingly = draw.withRarity(UNDECIDABLE);
+        int members = draw.mostly("members", outside, List.of(1));
+        // a member that stays alone sends no probes, so only user events give the checks something to examine
+        boolean mayStayAlone = members == 1 || cluster.replicas() == 1;
         return new SwimOptions(
                         period,
                         draw.mostly("ping timeout", base.pingTimeout(), List.of(period.dividedBy(4))),
@@ -35,11 +32,11 @@ final class RandomOptions {
                         true,
                         base.suspicionMultiplier(),
                         lifeguard(draw),
-                        sparingly.mostly(
+                        draw.mostly(
                                 "reconnect", base.reconnectInterval(), List.of(Duration.ZERO, period.multipliedBy(2))),
-                        sparingly.mostly("members", outside, List.of(1)),
+                        members,
                         gossip(base, draw),
-                        extensions(base, draw),
+                        extensions(base, draw, mayStayAlone),
                         base.extra())
                 .withSuspicion(draw.happens("suspicion", 0.8), draw.oneOf("multiplier", List.of(2.0, 4.0)));
     }
@@ -65,7 +62,7 @@ final class RandomOptions {
                 base.period().multipliedBy(draw.oneOf("to the dead", List.of(0, 3, 30))));
     }
 
-    private static SwimExtensions extensions(SwimOptions options, KeyedDraw draw) {
+    private static SwimExtensions extensions(SwimOptions options, KeyedDraw draw, boolean needsEvents) {
         SwimExtensions base = options.extensions();
         Duration period = options.period();
         boolean pushPull = draw.rarely("push-pull");
@@ -75,7 +72,7 @@ final class RandomOptions {
                 pushPull ? period.multipliedBy(draw.oneOf("exchange", List.of(1, 10))) : base.pushPullTimeout(),
                 base.tcpFallback() || draw.rarely("tcp"),
                 base.memberlistAwareness() || draw.rarely("awareness"),
-                draw.rarely("user events") ? userEvents(draw) : base.userEvents(),
+                needsEvents || draw.rarely("user events") ? userEvents(draw) : base.userEvents(),
                 base.memberBytes());
     }
 
@@ -83,7 +80,8 @@ final class RandomOptions {
         return new SwimExtensions.UserEvents(
                 true,
                 draw.oneOf("event buffer", List.of(1, 8, 512, 512)),
-                draw.oneOf("event bytes", List.of(1, 200, 512, 512)),
+                // rejecting writes would weaken the guarantee of progress; runs at the edges have small limits
+                MAX_EVENT_BYTES,
                 draw.oneOf("packet bytes", List.of(1, 600, 1400, 1400)));
     }
 }

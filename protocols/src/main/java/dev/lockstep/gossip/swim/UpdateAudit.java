@@ -5,6 +5,7 @@ import static dev.lockstep.node.NodeAssertions.checkAtMost;
 import static dev.lockstep.node.NodeAssertions.checkNot;
 import static dev.lockstep.node.NodeAssertions.checkSame;
 
+import dev.lockstep.gossip.ClientMessage.Publish;
 import dev.lockstep.gossip.Effects;
 import dev.lockstep.gossip.swim.SwimMessage.Ack;
 import dev.lockstep.gossip.swim.SwimMessage.Ping;
@@ -37,6 +38,9 @@ final class UpdateAudit {
     /** Whether a user event that fits in a packet has been delivered, and none has been sent since. */
     private boolean owesEvent;
 
+    /** The size of a packet that can carry each user event of the latest message. */
+    private long neededBytes;
+
     UpdateAudit(Member member, SwimOptions options, int ids, Effects effects) {
         this.member = member;
         this.options = options;
@@ -48,6 +52,9 @@ final class UpdateAudit {
     }
 
     void afterMessage(Message message, boolean isLeaving) {
+        neededBytes = message instanceof Publish publish
+                ? SwimMessage.HEADER_BYTES + (long) new UserEvent(0, 0, publish.bytes()).wireBytes()
+                : message.sizeBytes();
         News news = message instanceof Sync sync ? sync.news() : piggyback(message);
         for (int i = 0; i < news.size(); i++) {
             int about = Update.member(news.get(i));
@@ -84,10 +91,8 @@ final class UpdateAudit {
                     || event instanceof MemberEvent.Leaving) {
                 transmissions[effects.id()] = 0;
             } else if (event instanceof UserEvent.Delivered delivered && delivered.source() != UserEvent.Source.SYNC) {
-                SwimExtensions.UserEvents events = options.extensions().userEvents();
                 eventBudget += limits[limits.length - 1];
-                owesEvent |= SwimMessage.HEADER_BYTES + (long) new UserEvent(0, 0, 0).wireBytes() + events.maxBytes()
-                        <= events.packetBytes();
+                owesEvent |= neededBytes <= options.extensions().userEvents().packetBytes();
             }
         }
         for (Effects.Sent sent : effects.sent()) {

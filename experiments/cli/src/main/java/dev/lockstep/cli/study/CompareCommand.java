@@ -101,9 +101,8 @@ public final class CompareCommand extends Subcommand {
         double size = share(smallest);
         requireArms();
         if (inputs.seeds().map(Seeds::parse).filter(seeds -> seeds.count() < 2).isPresent()) {
-            throw new InvalidInputException(
-                    "--seeds " + inputs.seeds().orElseThrow()
-                            + " must be at least two: a confidence interval requires two pairs. One number is one seed; write a range, such as 1..5");
+            throw new InvalidInputException("--seeds " + inputs.seeds().orElseThrow()
+                    + " must be at least two: a confidence interval requires two pairs");
         }
         return new GridRun(inputs, grid, session).smallest(size).run(outcome -> {});
     }
