@@ -93,6 +93,8 @@ class PlotOptionTest {
             sweep ~s.yaml --set workload.rate=1,2,3,4,5,6,7,8 --set clients=1,2,3,4,5,6,7,8 --set nodes=1,2,3,4 --plot ~f.svg:x=seconds,y=p50,p99 | lines=512
             saturate ~s.yaml --plot ~f.svg:x=seconds | chooses its own runs; use:
             real ~s.yaml --seeds 1..2 --plot ~f.svg:cdf=latency | requires a single run
+            real ~s.yaml --where host=model --report ~f.csv | one of [real threads, simulation]
+            real ~s.yaml --plot ~f.svg:y=resources.per_replica_heap_mib | such as resources.heap_used_mib
             real ~s.yaml --measure cpu | per_replica_operation_cpu_us
             real ~s.yaml --measure heap | per_replica_heap_mib
             compare raft pbft --plot ~f.svg:cdf=latency | only when comparing scenarios
@@ -114,6 +116,7 @@ class PlotOptionTest {
             run ~s.yaml --plot ~f.svg:x=seconds,bars=throughput,ytitle=op/s | >op/s<
             run ~s.yaml --seeds 1..2 --plot ~f.svg:x=seconds,box=throughput,size=500x200 | width="500" height="200"
             sweep ~s.yaml --seeds 1 --set nodes=3,5 --set workload.rate=10,20 --plot ~f.svg:x=rate,y=nodes,heatmap=p99 | >nodes<
+            compare ~s.yaml --seeds 1..2 --arm options.reads.mode=LEASE --plot ~f.svg:cdf=latency | >lease<
             run ~s.yaml --seeds 1..3 --plot ~f.svg:cdf=p99 | fraction of runs
             run ~s.yaml --set nodes=3,5 --plot ~f.svg:cdf=latency | nodes=5
             sweep ~s.yaml --seeds 1 --set nodes=3 --plot ~f.svg:x=nodes,y=p99 | >nodes<
@@ -121,8 +124,8 @@ class PlotOptionTest {
             run ~s.yaml --set workload.rate=400 --set costs.receiveMessage=5ms --plot ~f.svg:x=seconds | overload
             run ~s.yaml --set workload.rate=400 --set costs.receiveMessage=5ms --plot ~f.svg:cdf=latency | overload
             sweep ~s.yaml --seeds 1..2 --shard 1/2 --out ~d --plot ~f.svg:x=seconds | has only this shard
-            sweep ~s.yaml --seeds 1 --set workload.rate=10,20 --plot ~f.svg:x=workload.openLoop.rate | workload.rate
-            sweep ~s.yaml --seeds 1 --set workload.openLoop.rate=10,20 --plot ~f.svg:x=workload.rate | .rate
+            sweep ~s.yaml --seeds 1 --set workload.rate=10,20 --plot ~f.svg:x=workload.openLoop.rate | >offered load (op/s)<
+            sweep ~s.yaml --seeds 1 --set workload.openLoop.rate=10,20 --plot ~f.svg:x=workload.rate | >offered load (op/s)<
             sweep ~s.yaml --seeds 1 --set workload.rate=10,20 --plot ~f.svg:x=throughput,y=p99,log=y | p99 latency (ms)
             """)
     void aFigureShowsWhatItsKeysName(String command, String label) {
@@ -133,6 +136,25 @@ class PlotOptionTest {
                 .as(output.err)
                 .isEqualTo(label.equals("overload") ? ExitCode.UNDECIDED : ExitCode.HELD);
         assertThat(directory.resolve("f.svg")).content().contains(label);
+    }
+
+    @Test
+    void aNewNameChangesNoDistribution() throws IOException {
+        String run = "run ~s.yaml --set protocol=raft,pbft --set nodes=4 --plot ";
+        execute(run + "~f.svg:cdf=latency,legend=none");
+        execute(run + "~g.svg:cdf=latency,legend=none --label raft=Raft");
+
+        assertThat(directory.resolve("g.svg")).hasContent(Files.readString(directory.resolve("f.svg")));
+    }
+
+    @Test
+    void aTableHasOnlyTheMeasuredMetrics() {
+        execute("sweep ~s.yaml --set protocol=rumor --set nodes=30,40 --seeds 1 --measure messages --report ~t.csv");
+
+        assertThat(directory.resolve("t.csv"))
+                .content()
+                .startsWith("nodes,messages,")
+                .doesNotContain("Ratio", "residue");
     }
 
     @Test
@@ -150,7 +172,7 @@ class PlotOptionTest {
 
         assertThat(directory.resolve("f.svg"))
                 .content()
-                .contains("undecided: workload.rate=800")
+                .contains("undecided: offered load=800 op/s")
                 .doesNotContain("left the check");
     }
 

@@ -242,6 +242,8 @@ class ViewsAgreeTest {
         for (JsonNode table : tables) {
             for (JsonNode row : table.get("rows")) {
                 csv.stream()
+                        // JSON has the simulation of a real run in a field of its own
+                        .filter(line -> !line.getOrDefault("host", "").equals("simulation"))
                         .filter(line -> hasLabels(line, row.get("labels")))
                         .forEach(line -> assertLine(line, table, row, latex));
             }

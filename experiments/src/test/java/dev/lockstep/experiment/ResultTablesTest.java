@@ -107,7 +107,7 @@ class ResultTablesTest {
         DataTable table = SERVER.vary(RATE, 10).run().table(THROUGHPUT);
         table.quantile(0.5).plot(RATE).save(file);
 
-        assertThat(file).content().contains(RATE).doesNotContain("no value");
+        assertThat(file).content().contains("offered load (op/s)").doesNotContain("no value");
     }
 
     @Test

@@ -2,6 +2,8 @@ package dev.lockstep.realtime;
 
 import dev.lockstep.node.Internal;
 import java.lang.management.ManagementFactory;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The heap in use at the end of a run, after full collections.
@@ -22,6 +24,14 @@ public record HeapUse(long bytes, long recordBytes) {
     @Internal
     public static boolean countsPages() {
         return LiveHeap.isSet("UseZGC") || LiveHeap.isSet("UseShenandoahGC");
+    }
+
+    /** Returns the garbage collector of this JVM as its option names it, such as {@code G1GC} or {@code ZGC}, if it is known. */
+    @Internal
+    public static Optional<String> collector() {
+        return Stream.of("G1GC", "ParallelGC", "SerialGC", "ZGC", "ShenandoahGC", "EpsilonGC")
+                .filter(name -> LiveHeap.isSet("Use" + name))
+                .findFirst();
     }
 
     /** Collects garbage, and returns the bytes that are still in use. */

@@ -5,6 +5,7 @@ import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.Suggestions;
 import dev.lockstep.experiment.Figure;
 import dev.lockstep.metric.MetricLabel;
+import dev.lockstep.metric.ResourceMetrics;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.results.Frame;
 import dev.lockstep.scenario.syntax.ShortFields;
@@ -74,6 +75,14 @@ record PlotRequest(
         return isOverTime() || isOfRequests();
     }
 
+    /** Returns whether it shows only resources over time, of those that a run in real time samples. */
+    boolean isOfSamples() {
+        return isOverTime()
+                && !metrics.isEmpty()
+                && metrics.stream()
+                        .allMatch(name -> ResourceMetrics.figure(name).isPresent());
+    }
+
     /** Returns a copy over time, unless it has an x axis. */
     PlotRequest overTimeByDefault() {
         return x != null || kind != Kind.LINES
@@ -108,7 +117,9 @@ record PlotRequest(
         if (!metrics.isEmpty()) {
             requireOneUnit(table.metrics());
         }
-        if ((kind == Kind.CDF || kind == Kind.BOXES) && !table.isByRun()) {
+        if (isOverTime()) {
+            return;
+        } else if ((kind == Kind.CDF || kind == Kind.BOXES) && !table.isByRun()) {
             throw new InvalidInputException(
                     kind.key + " needs a value for each seed, but the table of these metrics has means");
         } else if (kind == Kind.BOXES && Frame.SEED.equals(x)) {
@@ -154,6 +165,9 @@ record PlotRequest(
     /** Draws the figure of the tables of a result. Like the other overloads, it returns the notes for the terminal. */
     List<String> save(Function<List<String>, Frame> tables) {
         Frame all = tables.apply(metrics);
+        if (isOverTime()) {
+            return save(all, x, all.metrics());
+        }
         // the table of the default metric has no notes on the others
         Frame table = x == null && metrics.isEmpty() && all.metrics().size() > 1
                 ? tables.apply(firstWithValues(all).stream().map(Metric::name).toList())

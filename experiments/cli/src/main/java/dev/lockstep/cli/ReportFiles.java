@@ -195,11 +195,17 @@ public final class ReportFiles {
     }
 
     List<PlotRequest> recordedPlots() {
-        return plots.requests.stream().filter(PlotRequest::isRecorded).toList();
+        return plots.requests.stream().filter(this::isRecorded).toList();
     }
 
     private List<PlotRequest> plotsOfTable() {
-        return plots.requests.stream().filter(plot -> !plot.isRecorded()).toList();
+        return plots.requests.stream().filter(plot -> !isRecorded(plot)).toList();
+    }
+
+    /** A run in real time samples its resources in any case. */
+    private boolean isRecorded(PlotRequest plot) {
+        return plot.isRecorded()
+                && !(plot.isOfSamples() && session.command().name().equals("real"));
     }
 
     /** Makes time the x axis of each figure that has none, as a single run needs. */
@@ -266,13 +272,17 @@ public final class ReportFiles {
         writePages(pageOf);
         for (Path file : files()) {
             if (FrameFiles.isTable(file)) {
-                write(
+                writeWithNotes(
                         "report       ",
                         file,
                         () -> FrameFiles.write(edited(outcome.table(List.of())).means(), file, false));
             }
         }
-        plotsOfTable().forEach(plot -> draw(plot, () -> plot.save(names -> edited(outcome.table(names)))));
+        plotsOfTable()
+                .forEach(plot -> draw(
+                        plot,
+                        () -> plot.save(
+                                names -> edited(plot.isOverTime() ? outcome.timeline(names) : outcome.table(names)))));
     }
 
     /**
@@ -297,19 +307,20 @@ public final class ReportFiles {
                 || table.rows().stream().anyMatch(row -> row.verdict().equals(RunValues.FAILED))) {
             table.problems().stream().limit(MAX_PROBLEMS_OF_RUNS).forEach(problems::add);
         }
-        return new Frame(
-                table.title(), table.labels(), table.metrics(), table.rows(), problems, table.notes(), table.faults());
+        return table.explained(problems, table.notes());
     }
 
     /** Writes a figure, and prints the notes that its drawing returns. */
     void draw(PlotRequest plot, Supplier<List<String>> drawing) {
         // after an earlier Ctrl-C, the figures are the partial result that the command waits for
         mayDropFigures |= !session.isInterrupted();
+        writeWithNotes(
+                "plot         ", plot.file(), () -> mayDropFigures ? session.expendable(drawing) : drawing.get());
+    }
+
+    private void writeWithNotes(String heading, Path file, Supplier<List<String>> writing) {
         List<String> notes = new ArrayList<>();
-        write(
-                "plot         ",
-                plot.file(),
-                () -> notes.addAll(mayDropFigures ? session.expendable(drawing) : drawing.get()));
+        write(heading, file, () -> notes.addAll(writing.get()));
         notes.forEach(note -> session.messages().println("             " + note));
         session.messages().flush();
     }

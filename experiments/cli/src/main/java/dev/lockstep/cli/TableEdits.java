@@ -44,7 +44,7 @@ final class TableEdits {
     /**
      * Rejects the names that the tables will not have.
      *
-     * @param columns gives the table without rows for any names of metrics
+     * @param columns gives the table without values for any names of metrics
      */
     void require(Function<List<String>, Frame> columns, List<Cell> cells) {
         Frame empty = columns.apply(List.of());
@@ -56,7 +56,7 @@ final class TableEdits {
                         List.of(),
                         ""))
                 .toList();
-        Frame table = empty.with(empty.labels(), empty.metrics(), rows);
+        Frame table = empty.rows().isEmpty() ? empty.with(empty.labels(), empty.metrics(), rows) : empty;
         filters.forEach(text -> naming(WHERE, text, () -> filtered(table, text)));
         for (String text : labels) {
             naming(LABEL, text, () -> {

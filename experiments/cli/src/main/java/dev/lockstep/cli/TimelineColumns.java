@@ -5,6 +5,7 @@ import dev.lockstep.metric.MetricRecorder;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.Metrics;
 import dev.lockstep.metric.Request;
+import dev.lockstep.metric.ResourceMetrics;
 import dev.lockstep.metric.Signal;
 import dev.lockstep.metric.Split;
 import dev.lockstep.metric.YieldingMetrics;
@@ -73,6 +74,9 @@ final class TimelineColumns {
             if (!columns.containsKey(name)) {
                 throw new InvalidInputException(name + " cannot be recorded over time; choose a metric such as "
                         + String.join(", ", columns.keySet())
+                        + (ResourceMetrics.isResource(name)
+                                ? ", or only sampled resources such as " + Metrics.USED_HEAP
+                                : "")
                         + ", or plot it over several runs, with --seeds or a list in --set");
             }
         }

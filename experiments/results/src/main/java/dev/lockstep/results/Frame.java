@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * @param notes what else a reader must know
  * @param faults the periods with faults, if the rows are periods
  * @param shared the parameters that have one value in all rows, and so no column unless it is {@linkplain #showing asked for}
- * @param titles the names that the user has given to labels and metrics
+ * @param titles the names that the user has given to labels, metrics and values
  */
 @Internal
 public record Frame(
@@ -159,7 +159,7 @@ public record Frame(
         this(title, labels, metrics, rows, problems, notes, faults, shared, Map.of());
     }
 
-    /** Returns the name under which views show a label, and under which CSV has a metric. */
+    /** Returns the name that the user has given to a label, a metric or a value, or else its own. */
     public String heading(String name) {
         return titles.getOrDefault(name, name);
     }
@@ -193,11 +193,23 @@ public record Frame(
         return new Frame(title, newLabels, newMetrics, newRows, problems, notes, faults, shared, titles);
     }
 
+    /** Returns a copy with these problems and notes instead of its own. */
+    public Frame explained(List<String> newProblems, List<String> newNotes) {
+        return new Frame(title, labels, metrics, rows, newProblems, newNotes, faults, shared, titles);
+    }
+
     /** Returns a copy that knows the parameters that all these cells share. */
     public Frame sharing(List<Cell> cells) {
         Map<String, String> same =
                 new LinkedHashMap<>(cells.isEmpty() ? Map.of() : cells.get(0).parameters());
         cells.forEach(cell -> same.entrySet().retainAll(cell.parameters().entrySet()));
+        return new Frame(title, labels, metrics, rows, problems, notes, faults, same, titles);
+    }
+
+    /** Returns a copy in which all rows share one more parameter. */
+    public Frame sharing(String label, String value) {
+        Map<String, String> same = new LinkedHashMap<>(shared);
+        same.put(label, value);
         return new Frame(title, labels, metrics, rows, problems, notes, faults, same, titles);
     }
 

@@ -66,6 +66,9 @@ public final class Outcome {
             .map(NamedTable::frame)
             .orElseThrow(() -> new InvalidInputException(
                     "this result has no table: run its scenario as an experiment, or sweep it"));
+    private Function<List<String>, Frame> timelines = names -> {
+        throw new InvalidInputException("this result has no resources over time");
+    };
     private Optional<Verdict> ofChecks = Optional.empty();
     private Optional<String> fingerprint = Optional.empty();
     private boolean toleratesFailures;
@@ -229,6 +232,12 @@ public final class Outcome {
         return this;
     }
 
+    /** Sets what {@link #timeline} returns. */
+    public Outcome sampled(Function<List<String>, Frame> byMetrics) {
+        timelines = byMetrics;
+        return this;
+    }
+
     /** Adds remarks to the table. */
     public Outcome tableNotes(List<String> lines) {
         tableNotes.addAll(lines);
@@ -252,7 +261,15 @@ public final class Outcome {
      * @throws InvalidInputException if a metric is unknown, or the result has no table
      */
     public Frame table(List<String> metrics) {
-        Frame table = tables.apply(metrics);
+        return withVerdicts(tables.apply(metrics));
+    }
+
+    /** Like {@link #table}, for the resources that runs in real time have sampled every second. */
+    public Frame timeline(List<String> metrics) {
+        return withVerdicts(timelines.apply(metrics));
+    }
+
+    private Frame withVerdicts(Frame table) {
         Map<String, String> shared = new LinkedHashMap<>(table.shared());
         if (!deadline().isEmpty() && !table.labels().contains(DeadlineText.FIELD)) {
             shared.putIfAbsent(DeadlineText.FIELD, deadline());

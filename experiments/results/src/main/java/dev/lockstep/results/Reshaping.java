@@ -6,11 +6,13 @@ import dev.lockstep.metric.MetricLabel;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.results.Frame.Row;
+import dev.lockstep.runlog.RunValues;
 import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.Measured;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -72,7 +74,7 @@ public final class Reshaping {
                 return frame.with(frame.labels(), metrics, frame.rows()).titled(metric.name(), shown);
             }
         }
-        return renameValue(frame, old, shown);
+        return renameValue(frame, old, shown).titled(old, shown);
     }
 
     private static Frame renameValue(Frame frame, String old, String shown) {
@@ -263,9 +265,10 @@ public final class Reshaping {
                     "a ratio must be computed from a table with a row for each seed, before means() or quantile(), and within a seed");
         }
         Map<List<String>, List<Row>> references = frame.where(label, reference).groupsWithout(List.of(label));
+        String divisor = new FrameNames(frame).rows(List.of(label), List.of(reference));
         List<Metric> metrics = frame.metrics().stream()
                 .map(metric -> Metric.number(metric.name(), "A ratio to " + label + "=" + reference + ".")
-                        .titled(MetricLabel.of(metric).text() + " (ratio to " + reference + ")"))
+                        .titled(MetricLabel.of(metric).text() + " (ratio to " + divisor + ")"))
                 .toList();
         List<Row> rows = new ArrayList<>();
         for (Row row : frame.rows()) {
@@ -292,20 +295,19 @@ public final class Reshaping {
         return new Measured(ratio, value.isLowerBound(), cliff, value.dependsOnLeader() || base.dependsOnLeader());
     }
 
-    /** Returns the means, with a column for each metric and value of a label. The caveat says to which value a verdict applies. */
+    /** Returns the means, with a column for each metric and value of a label. A verdict names the value to which it applies. */
     public static Frame spread(Frame table, String label) {
         Frame means = table.means();
         int index = means.labelOf(label);
         List<String> values = means.valuesOf(label);
+        FrameNames names = new FrameNames(means);
         List<Metric> columns = new ArrayList<>();
         for (Metric metric : means.metrics()) {
             MetricLabel own = MetricLabel.of(metric);
             for (String value : values) {
-                String shown = !value.isEmpty() && Character.isLetter(value.charAt(0)) && !value.matches("true|false")
-                        ? value
-                        : means.heading(label) + "=" + value;
+                String shown = names.rows(List.of(label), List.of(value));
                 columns.add(Metric.of(metric.name() + ":" + value, metric.unit(), metric.definition())
-                        .titled(new MetricLabel(own.text() + ", " + shown, own.unit()).title()));
+                        .titled(new MetricLabel(Frame.marks(own.text(), shown), own.unit()).title()));
             }
         }
         List<Row> rows = new ArrayList<>();
@@ -318,15 +320,13 @@ public final class Reshaping {
                             row.values().get(column));
                 }
             }
-            String verdicts = Frame.verdictOf(group);
-            String caveats = Frame.marks(
-                    Frame.caveatOf(group),
-                    group.stream()
-                            .filter(row -> !row.verdict().isEmpty())
-                            .map(row -> row.verdict().replace(", ", " and ") + " for "
-                                    + row.labels().get(index))
-                            .collect(Collectors.joining(", ")));
-            rows.add(new Row(key, cells, verdicts).withCaveat(caveats));
+            String verdicts = group.stream()
+                    .filter(row -> !row.verdict().isEmpty())
+                    .sorted(Comparator.comparing(row -> !row.verdict().startsWith(RunValues.FAILED)))
+                    .map(row -> row.verdict().replace(", ", " and ") + " for "
+                            + row.labels().get(index))
+                    .collect(Collectors.joining(", "));
+            rows.add(new Row(key, cells, verdicts).withCaveat(Frame.caveatOf(group)));
         });
         return means.with(means.without(List.of(label), means.labels()), columns, rows);
     }

@@ -14,6 +14,7 @@ import dev.lockstep.store.ConsoleText;
 import dev.lockstep.study.StoredFrames;
 import dev.lockstep.study.query.QueryFiles;
 import dev.lockstep.study.query.RecordedRuns;
+import dev.lockstep.study.real.StoredRealRuns;
 import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.Measured;
 import dev.lockstep.views.FrameFiles;
@@ -119,7 +120,7 @@ public final class DataTable {
      * @throws IllegalArgumentException if no row has the value
      */
     public DataTable where(String column, Object value) {
-        return with(frame.where(column, Parameter.text(value)));
+        return with(frame.showing(column).where(column, Parameter.text(value)));
     }
 
     /**
@@ -162,12 +163,24 @@ public final class DataTable {
     }
 
     /**
-     * Returns the runs that a sweep has stored in its directory.
+     * Returns the runs that a sweep, or an experiment on real threads, has stored in its directory.
      *
-     * @throws IllegalArgumentException if the sweep is unfinished, or no run has one of the metrics
+     * @throws IllegalArgumentException if the runs are unfinished, or no run of a sweep has one of the metrics
      */
     public static DataTable read(Path directory, Metric first, Metric... others) {
-        Frame frame = StoredFrames.read(directory, Lists.asList(first, others));
+        List<Metric> metrics = Lists.asList(first, others);
+        return stored(
+                StoredRealRuns.areIn(directory)
+                        ? new StoredRealRuns(directory).table(metrics)
+                        : StoredFrames.read(directory, metrics));
+    }
+
+    /** Like {@link RealThreadsResult#timeline}, for the runs that are stored in a directory. */
+    public static DataTable readTimeline(Path directory, Metric first, Metric... others) {
+        return stored(new StoredRealRuns(directory).timeline(Lists.asList(first, others)));
+    }
+
+    private static DataTable stored(Frame frame) {
         return new DataTable(frame, whyNotPassed(frame.problems(), true), List.of());
     }
 
@@ -324,7 +337,7 @@ public final class DataTable {
 
     /**
      * Writes the rows to a {@code .csv} or {@code .tex} file, or a page with a chart of each metric to an {@code .html} or {@code .md}
-     * file, and returns this table. The file appears when it is complete.
+     * file, and returns this table. The file appears when it is complete. The notes of a {@code .tex} file are comments, and go to standard error.
      *
      * @throws IllegalArgumentException if the file has another extension, or cannot be written
      */
@@ -332,11 +345,8 @@ public final class DataTable {
         if (scenarios != null) {
             InputFiles.requireKeptByTable(file, scenarios);
         }
-        if (recorded == null) {
-            FrameFiles.write(frame, file, false);
-        } else {
-            QueryFiles.write(frame, file);
-        }
+        Figure.print(
+                file + ": ", recorded == null ? FrameFiles.write(frame, file, false) : QueryFiles.write(frame, file));
         return this;
     }
 

@@ -190,7 +190,7 @@ public final class Figure {
                         (notes.size() - MAX_PRINTED_NOTES + 1) + " more notes are in the metadata of the file.");
     }
 
-    private static void print(String prefix, List<String> notes) {
+    static void print(String prefix, List<String> notes) {
         notes.forEach(note -> ConsoleText.adapted(System.err).println(prefix + note));
     }
 

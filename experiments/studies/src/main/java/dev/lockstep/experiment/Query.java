@@ -45,7 +45,11 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>Without {@link #every} or {@link #between}, a table counts the requests of the measurement window, and the other events of the
- * whole run.
+ * whole run. If the scenario sets a {@code window}, every rate covers that window, and {@code failedShare} counts an overdue request as
+ * timed out. The throughput of a period, node or kind includes a backlog from the start-up, which that of the run omits.
+ *
+ * <p>A node or kind has rows if it had an event in any seed of the cell, because a mean without the zeros would be too high. Node ids are
+ * those of the whole run, also with groups. A row with only requests in flight has no shares.
  *
  * @see ExperimentResult#query
  */

@@ -1,5 +1,6 @@
 package dev.lockstep.experiment;
 
+import com.google.common.collect.Lists;
 import dev.lockstep.metric.HeapProbing;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.protocol.Metric;
@@ -83,6 +84,15 @@ public final class RealThreadsResult extends StudyResult<RealThreadsResult> {
     /** Returns {@link Selection#simulated} for an experiment that has only one cell. */
     public Estimate simulated(Metric metric) {
         return new Selection(cells).simulated(metric);
+    }
+
+    /**
+     * Returns a row for each cell, seed and second of the real runs.
+     *
+     * @throws IllegalArgumentException unless the metrics are resources that are sampled every second, such as {@code Metrics.USED_HEAP}
+     */
+    public DataTable timeline(Metric first, Metric... others) {
+        return table(outcome.timeline(Lists.transform(Lists.asList(first, others), Metric::name)));
     }
 
     /** Returns the verdict of all checks, on real threads and in virtual time. It ignores thresholds and interference. */

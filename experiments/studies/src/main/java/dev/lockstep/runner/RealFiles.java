@@ -3,6 +3,7 @@ package dev.lockstep.runner;
 import dev.lockstep.data.ExtendedObject;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.metric.Metrics;
+import dev.lockstep.realtime.HeapUse;
 import dev.lockstep.scenario.Pauses;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.real.ResourceValues;
@@ -39,12 +40,15 @@ public final class RealFiles {
                         : pausesText(Map.of("pauses", pauses)));
     }
 
-    /** Returns the JSON of a run: the fields of {@code result}, and those that are derived from its measurements. */
+    /** Returns the JSON of a run: the fields of {@code result}, those that are derived from its measurements, and the collector of this JVM. */
     public static ExtendedObject json(Record result, RealResult real) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("latencyCorrelation", LatencyCorrelation.of(real));
         fields.put("resourceMetrics", ResourceValues.of(real));
         fields.put("leaks", Metrics.leaks(real));
+        if (!real.ranOnProcesses()) {
+            HeapUse.collector().ifPresent(name -> fields.put("collector", name));
+        }
         return new ExtendedObject(result, fields);
     }
 

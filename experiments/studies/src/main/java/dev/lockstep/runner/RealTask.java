@@ -2,6 +2,7 @@ package dev.lockstep.runner;
 
 import com.google.common.base.Throwables;
 import dev.lockstep.data.DurationText;
+import dev.lockstep.data.ExtendedObject;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.metric.MetricRegistry;
@@ -16,7 +17,7 @@ import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.real.RealTimeLock;
 import dev.lockstep.store.EarlierResults;
-import dev.lockstep.study.Frames;
+import dev.lockstep.study.real.RealFrames;
 import dev.lockstep.study.real.RealOutcome;
 import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.JitSettling;
@@ -117,7 +118,7 @@ public final class RealTask implements StudyTask {
 
     @Override
     public Optional<Frame> tableColumns(List<String> names) {
-        return Optional.of(Frames.columns(plan, registry, names));
+        return Optional.of(RealFrames.columns(plan.cells(), registry, names, false));
     }
 
     @Override
@@ -233,7 +234,8 @@ public final class RealTask implements StudyTask {
             Comparison run = new Comparison(real, virtual);
             if (directory != null) {
                 Path out = ofRun(directory, cell, real);
-                attemptTo(() -> RealFiles.writeResult(out, RealFiles.json(run, real)));
+                attemptTo(() -> RealFiles.writeResult(
+                        out, new ExtendedObject(RealFiles.json(run, real), Map.of("parameters", cell.parameters()))));
             }
             runs.add(run);
         }

@@ -274,8 +274,13 @@ public final class SweepTask implements StudyTask {
                                 .toList())
                 .addTo(outcome);
         outcome.revisions(execution.revisions()).summary().findings(execution.versionNotes());
-        return outcome.tabulated(names ->
-                        table(all, log, names.isEmpty() ? outcome.summary().metrics() : names))
+        // the summary may add metrics to those that were asked for
+        return outcome.tabulated(names -> table(
+                        all,
+                        log,
+                        !names.isEmpty()
+                                ? names
+                                : measures().isEmpty() ? outcome.summary().metrics() : measures()))
                 .fingerprint(all.fingerprint());
     }
 

@@ -9,6 +9,7 @@ import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.Metrics;
 import dev.lockstep.page.Chart;
+import dev.lockstep.realtime.ResourceFigure;
 import dev.lockstep.realtime.Threads;
 import dev.lockstep.results.NoteText;
 import dev.lockstep.results.Outcome;
@@ -119,6 +120,44 @@ class RealThreadsTest {
                 .allMatch(line -> line.length() <= 100)
                 .filteredOn(line -> line.matches(" +(\\d +two|two +\\d) .*"))
                 .hasSizeGreaterThanOrEqualTo(2);
+    }
+
+    @Test
+    void aTableHasTheSimulationsAsFurtherRowsAlsoWhenItIsStored() {
+        Path saved = directory.resolve("saved");
+        RealThreadsResult result =
+                BASE.vary("options.breakAfter", 0, 1).saveTo(saved).runOnThreads(COLD);
+
+        DataTable table = result.table(Metrics.THROUGHPUT);
+        assertThat(table.labels("host")).containsExactly("real threads", "real threads", "simulation", "simulation");
+        assertThat(table.where("host", "simulation").column(Metrics.THROUGHPUT))
+                .containsExactly(
+                        result.where("options.breakAfter", 0)
+                                .simulated(Metrics.THROUGHPUT)
+                                .mean(),
+                        Double.NaN);
+        assertThat(result.table(Metrics.THREADS).labels("options.breakAfter")).containsExactly("0", "1");
+        DataTable stored = DataTable.read(saved, Metrics.THROUGHPUT);
+        assertThat(stored.labels("options.breakAfter")).containsExactly("0", "1", "0", "1");
+        assertThat(stored.column(Metrics.THROUGHPUT)).containsExactly(table.column(Metrics.THROUGHPUT));
+        assertThatThrownBy(stored::assertPassed).hasMessageContaining("did not pass");
+        assertThat(saved.resolve("cell-0/seed-1/run.json")).content().containsPattern("\"collector\" ?: ?\"\\w+GC\"");
+    }
+
+    @Test
+    void aShortRunHasItsHeapOverTime() {
+        Path saved = directory.resolve("saved");
+        RealThreadsResult result = BASE.vary("duration", "2500ms").saveTo(saved).runOnThreads(COLD);
+        double[] sampled = result.cells().get(0).runs().get(0).samples().stream()
+                .mapToDouble(sample -> sample.figures().getOrDefault(ResourceFigure.HEAP_USED, Double.NaN))
+                .toArray();
+
+        double[] heap = result.timeline(Metrics.USED_HEAP).column(Metrics.USED_HEAP);
+        assertThat(heap).startsWith(sampled[0]);
+        assertThat(sampled).contains(heap);
+        assertThat(DataTable.readTimeline(saved, Metrics.USED_HEAP).column(Metrics.USED_HEAP))
+                .containsExactly(heap);
+        assertThatThrownBy(() -> result.timeline(Metrics.REPLICA_HEAP)).hasMessageContaining("sampled every second");
     }
 
     @Test

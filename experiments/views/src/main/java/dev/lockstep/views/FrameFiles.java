@@ -7,12 +7,14 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.results.Frame;
+import dev.lockstep.results.FrameNames;
 import dev.lockstep.results.FrameText;
 import dev.lockstep.results.TextTable;
 import dev.lockstep.store.AtomicFiles;
 import dev.lockstep.sweep.CsvRows;
 import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.Measured;
+import dev.lockstep.views.chart.PlotNotes;
 import dev.lockstep.views.page.PageFile;
 import java.io.OutputStreamWriter;
 import java.io.Writer;
@@ -41,20 +43,35 @@ public final class FrameFiles {
     }
 
     /**
-     * Writes a table atomically.
+     * Writes a table atomically, and returns the notes that it has only in comments.
      *
      * @param isQuery whether a CSV file has only labels and values, as that of a query does
      */
-    public static void write(Frame frame, Path file, boolean isQuery) {
+    public static List<String> write(Frame frame, Path file, boolean isQuery) {
         switch (extension(file)) {
             case "csv" -> writeCsv(frame, file, isQuery);
-            case "tex" ->
-                AtomicFiles.write(file, LatexTable.of(FrameText.table(frame).toTable(), FrameText.legend(frame)));
+            case "tex" -> {
+                return writeLatex(frame, file);
+            }
             case "html", "md" -> PageFile.write(FramePage.of(frame), file);
             default ->
                 throw new InvalidInputException("file=" + file + " must end in .csv or .tex for the rows, or in .html"
                         + " or .md for charts; plot and cdf make figures");
         }
+        return List.of();
+    }
+
+    /** Like a figure, the table shows only its data, verdicts and marks. What its caption may have to say is in comments. */
+    private static List<String> writeLatex(Frame frame, Path file) {
+        List<String> notes = Stream.concat(
+                        PlotNotes.caveats(frame).stream(),
+                        FrameText.legend(frame).stream().skip(frame.problems().size()))
+                .toList();
+        Frame named = new FrameNames(frame).applied();
+        Frame shown =
+                named.with(named.labels(), named.metrics(), Lists.transform(named.rows(), row -> row.withCaveat("")));
+        AtomicFiles.write(file, LatexTable.of(FrameText.table(shown).toTable(), frame.problems(), notes));
+        return notes;
     }
 
     /** CSV has no legend, so a problem that is in no row becomes the verdict of all. */

@@ -9,6 +9,7 @@ import dev.lockstep.page.Section;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.results.DeadlineText;
 import dev.lockstep.results.Frame;
+import dev.lockstep.results.FrameNames;
 import dev.lockstep.results.FrameText;
 import dev.lockstep.views.chart.DataCharts;
 import dev.lockstep.views.chart.PageCharts;
@@ -33,7 +34,7 @@ final class FramePage {
                     .filter(mark -> !mark.isEmpty())
                     .forEach(mark -> rows.add(new Prose("Some rows are marked: " + mark)));
         }
-        rows.add(FrameText.table(shown).toTable());
+        rows.add(FrameText.table(new FrameNames(shown).applied()).toTable());
         List<Section> sections = new ArrayList<>(List.of(new Section("Table", rows)));
         if (!frame.rows().isEmpty() && !frame.labels().isEmpty()) {
             sections.add(charts(frame));

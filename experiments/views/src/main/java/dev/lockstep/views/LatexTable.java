@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Writes a {@code tabular} in ASCII that needs no package. */
@@ -41,22 +42,24 @@ final class LatexTable {
     private LatexTable() {}
 
     /**
-     * The legend is a part of the {@code tabular}, so that it cannot be lost. A table that is wider than a column has its headings in
-     * several rows. If it is still wider than the page, it has less padding, and then a smaller font.
+     * The problems are a part of the {@code tabular}, so that they cannot be lost, and the notes are comments before it. The table
+     * is fitted to a column if that is possible, and otherwise to the page: its headings take as few rows as they can, and if it is still
+     * too wide, it has less padding, and then a smaller font.
      */
-    static String of(Table table, List<String> legend) {
+    static String of(Table table, List<String> problems, List<String> notes) {
         int columns = table.columns().size();
         List<List<String>> rows = Lists.transform(table.rows(), row -> Lists.transform(row, Cell::text));
         List<String> headers = Lists.transform(table.columns(), Column::header);
         double[] widths = IntStream.range(0, columns)
                 .mapToDouble(i -> widest(Lists.transform(rows, row -> row.get(i))))
                 .toArray();
-        List<List<String>> headings = Lists.transform(headers, List::of);
-        if (width(headings, widths) + 2 * PADDING * columns > COLUMN) {
-            headings = IntStream.range(0, columns)
-                    .mapToObj(i -> wrapped(headers.get(i), BREAK_OF_HEADING, widths[i]))
-                    .toList();
-        }
+        double target =
+                width(stacked(headers, widths, 0), widths) + 2 * NARROW_PADDING * columns <= COLUMN ? COLUMN : PAGE;
+        List<List<String>> headings = IntStream.iterate((int) target, room -> room > 0, room -> room - PADDING)
+                .mapToObj(room -> stacked(headers, widths, room))
+                .filter(lines -> width(lines, widths) + 2 * PADDING * columns <= target)
+                .findFirst()
+                .orElseGet(() -> stacked(headers, widths, 0));
         double text = width(headings, widths);
         List<String> lines = new ArrayList<>();
         lines.add("\\begin{tabular}{"
@@ -71,22 +74,31 @@ final class LatexTable {
         rows.forEach(row -> lines.add(row(row)));
         lines.add("\\hline");
         double room = (Math.max(COLUMN, Math.min(text, PAGE)) - 2 * PADDING) / FOOTNOTE;
-        for (String note : legend) {
-            for (String line : wrapped(note.replace('\n', ' '), BREAK_OF_LEGEND, room)) {
+        for (String problem : problems) {
+            for (String line : wrapped(problem.replace('\n', ' '), BREAK_OF_LEGEND, room)) {
                 lines.add("\\multicolumn{" + columns + "}{l}{\\footnotesize " + escaped(line) + "} \\\\");
             }
         }
         lines.add("\\end{tabular}");
-        return fitted(String.join("\n", lines), text, columns) + "\n";
+        String comments =
+                notes.stream().map(note -> "% " + escaped(note) + "\n").collect(Collectors.joining());
+        return comments + fitted(String.join("\n", lines), text, columns, target) + "\n";
     }
 
-    private static String fitted(String tabular, double text, int columns) {
-        if (text + 2 * PADDING * columns <= PAGE) {
+    private static String fitted(String tabular, double text, int columns, double target) {
+        if (text + 2 * PADDING * columns <= target) {
             return tabular;
         }
-        double room = PAGE - 2 * NARROW_PADDING * columns;
+        double room = target - 2 * NARROW_PADDING * columns;
         String font = text <= room ? "" : SMALL * text <= room ? "\\small" : "\\footnotesize";
         return "{" + font + "\\setlength{\\tabcolsep}{" + NARROW_PADDING + "pt}%\n" + tabular + "}";
+    }
+
+    /** Breaks each heading into lines that are no wider than the room, or than the cells below it. */
+    private static List<List<String>> stacked(List<String> headers, double[] cells, double room) {
+        return IntStream.range(0, cells.length)
+                .mapToObj(i -> wrapped(headers.get(i), BREAK_OF_HEADING, Math.max(room, cells[i])))
+                .toList();
     }
 
     /** Breaks a text into lines that are no wider than the room, or than its widest word. */

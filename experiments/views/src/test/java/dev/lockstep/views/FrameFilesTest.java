@@ -109,8 +109,14 @@ class FrameFilesTest {
         String html = written(frame, directory.resolve("t.html"));
         String text = FrameFiles.text(frame);
         List<List<String>> shown = rows(markdown.replace("**", ""), "(?m)^\\| (\\d.*) \\|$", " | ", expected.size());
+        // LaTeX has the caveats in comments
+        boolean hasCaveats = expected.stream().anyMatch(row -> !row.caveat.isEmpty());
         assertThat(rows(latex.replace("$\\pm$", "±").replace("--", "–"), "(?m)^(\\d.*) \\\\\\\\$", " & ", shown.size()))
-                .isEqualTo(shown);
+                .isEqualTo(Lists.transform(shown, cells -> cells.subList(0, cells.size() - (hasCaveats ? 1 : 0))));
+        assertThat(latex.contains("% overload: ")).isEqualTo(hasCaveats);
+        String printed = latex.replaceAll("(?m)^%.*", "");
+        frame.problems().forEach(problem -> assertThat(printed).contains(problem));
+        frame.notes().forEach(note -> assertThat(printed).doesNotContain(note));
         assertThat(rows(
                         html.replaceAll("<(/?)t[dh]\\b[^>]*>", "<$1td>"),
                         "<tr><td>(\\d.*?)</td></tr>",
@@ -240,6 +246,19 @@ class FrameFilesTest {
         assertThat(written(frame, directory.resolve("t.md")))
                 .contains("| \\_ % \\& \\\\ \\< = \\# \\$ ^ \\~ { } µ ± \\| |");
         assertThat(written(frame, directory.resolve("t.html"))).doesNotContain("<i>é");
+    }
+
+    @Test
+    void headingsTakeAsFewRowsAsAColumnAllows(@TempDir Path directory) throws IOException {
+        List<Metric> metrics = Lists.transform(
+                List.of("timeToTheFirstDelivery", "timeToTheLastDelivery", "copiesOfEachRumor"),
+                name -> Metric.number(name, ""));
+        List<@Nullable Record> values = Collections.<@Nullable Record>nCopies(3, Measured.of(1));
+        Frame frame = Frame.of(List.of("seed"), metrics, List.of(new Frame.Row(List.of("1"), values, "")));
+
+        assertThat(written(frame, directory.resolve("t.tex")))
+                .contains("\\hline\n & time to the ", "\nseed & ")
+                .hasLineCount(8);
     }
 
     @Test

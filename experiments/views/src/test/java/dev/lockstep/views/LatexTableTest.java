@@ -25,12 +25,10 @@ class LatexTableTest {
                         Column.figures("allocation of a replica (B per op)")),
                 List.of(List.of("raft", "1s", "1,234")));
 
-        assertThat(LatexTable.of(table, List.of()).lines())
+        assertThat(LatexTable.of(table, List.of(), List.of()).lines())
                 .containsSequence(
                         "\\hline",
-                        " &  & allocation \\\\",
-                        " &  & of a \\\\",
-                        " & options. & replica \\\\",
+                        " & options. & allocation of a replica \\\\",
                         "arm & electionTimeout & (B per op) \\\\",
                         "\\hline");
     }
@@ -42,11 +40,20 @@ class LatexTableTest {
         assertThat(table(12)).startsWith("{\\footnotesize\\setlength");
     }
 
+    @Test
+    void aTableThatAlmostFitsAColumnLosesPadding() {
+        Table table =
+                Table.of(Collections.nCopies(4, Column.figures("ms")), List.of(Collections.nCopies(4, "112.3 ± 0.4")));
+
+        assertThat(LatexTable.of(table, List.of(), List.of())).startsWith("{\\setlength{\\tabcolsep}");
+    }
+
     private static String table(int columns) {
         return LatexTable.of(
                 Table.of(
                         Collections.nCopies(columns, Column.figures("p50 latency (ms)")),
                         List.of(Collections.nCopies(columns, "12.3 ± 0.4"))),
+                List.of(),
                 List.of());
     }
 }

@@ -10,11 +10,17 @@ import dev.lockstep.experiment.Verb;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.results.Outcome;
 import dev.lockstep.scenario.Comparison;
+import dev.lockstep.scenario.Processes;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.study.real.RealFrames;
 import dev.lockstep.study.real.RealOutcome;
+import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.RealCell;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.threshold.Thresholds;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -63,11 +69,16 @@ public final class RealCommand extends Subcommand implements RealSession.Rendere
                 RealTimes.lasting(inputs.duration().orElse(null), inputs.scenario(MetricRegistry::ofReal), notes),
                 notes);
         session.reports().plotOverTimeByDefault();
-        session.reports().require(() -> MetricRegistry.ofReal(scenario));
+        Processes settings = processes.settings(scenario, options);
+        List<Cell> cells = List.of(Cell.of(0, Map.of(), scenario));
+        session.reports()
+                .require(
+                        names -> Optional.of(
+                                RealFrames.columns(cells, MetricRegistry.ofReal(scenario), names, settings != null)),
+                        cells);
         RealSession.Input input = new RealSession.Input(
                 seeds.at(0), inputs.assignments(), inputs.thresholds(), inputs.export(), inputs.out());
-        return RealSession.run(
-                session, input, options, scenario, scenario, processes.settings(scenario, options), this);
+        return RealSession.run(session, input, options, scenario, scenario, settings, this);
     }
 
     private Seeds seeds() {

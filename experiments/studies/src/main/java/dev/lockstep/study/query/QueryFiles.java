@@ -30,13 +30,13 @@ public final class QueryFiles {
         return FrameFiles.bareText(frame, runs.notes());
     }
 
-    /** Writes the {@link RecordedRuns#frame} of some runs atomically. */
-    public static void write(Frame frame, Path file) {
+    /** Writes the {@link RecordedRuns#frame} of some runs atomically, and returns the notes for the terminal. */
+    public static List<String> write(Frame frame, Path file) {
         if (Set.of("html", "md").contains(FrameFiles.extension(file))) {
             PageFile.write(page(frame), file);
-        } else {
-            FrameFiles.write(frame, file, true);
+            return List.of();
         }
+        return FrameFiles.write(frame, file, true);
     }
 
     static Page page(Frame frame) {

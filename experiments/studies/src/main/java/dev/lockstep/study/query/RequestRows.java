@@ -148,8 +148,11 @@ public final class RequestRows {
     public DataCharts.Plot distribution(Frame table) {
         Map<List<String>, DistributionPlot.Sample> samples = new LinkedHashMap<>();
         countsByCell.forEach((cell, counts) -> samples.put(
-                parameters.stream().map(name -> cell.getOrDefault(name, "")).toList(), counts.sampleMillis()));
-        return DistributionPlot.of(table, MetricAxis.of(List.of(LATENCY)), samples);
+                parameters.stream()
+                        .map(name -> table.heading(cell.getOrDefault(name, "")))
+                        .toList(),
+                counts.sampleMillis()));
+        return DistributionPlot.of(table, MetricAxis.of(table.metrics()), samples);
     }
 
     private Frame.Row row(List<String> names, int index) {

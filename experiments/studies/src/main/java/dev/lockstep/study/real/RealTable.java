@@ -1,8 +1,6 @@
 package dev.lockstep.study.real;
 
-import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Lists;
-import dev.lockstep.metric.HeapProbing;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.Metrics;
 import dev.lockstep.metric.MixedPeriods;
@@ -18,46 +16,22 @@ import dev.lockstep.runlog.RunLog;
 import dev.lockstep.runlog.RunValues;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.Comparison;
-import dev.lockstep.scenario.CryptographyUse;
 import dev.lockstep.scenario.MetricSelection;
 import dev.lockstep.scenario.RealResult;
-import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.real.ResourceValues;
 import dev.lockstep.study.Frames;
 import dev.lockstep.sweep.Cell;
-import dev.lockstep.sweep.JitSettling;
-import dev.lockstep.sweep.Measured;
 import dev.lockstep.sweep.RealCell;
 import dev.lockstep.sweep.RunFigures;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The table of real runs: a row for each cell, with what a replica costs and what the clients saw. A single cell is a list. */
 final class RealTable {
-
-    private static final ImmutableMap<String, String> LABELS = ImmutableMap.<String, String>builder()
-            .put(ResourceValues.CPU_PER_REPLICA, "CPU per replica (us/op)")
-            .put(ResourceValues.ALLOCATED_PER_REPLICA, "allocation per replica (B/op)")
-            .put(ResourceValues.CORES_PER_REPLICA, "CPU per replica (cores)")
-            .put(ResourceValues.ALLOCATION_RATE_PER_REPLICA, "allocation per replica (MiB/s)")
-            .put(ResourceValues.HEAP_PER_REPLICA, "heap per replica (MiB)")
-            .put(ResourceValues.LARGEST_REPLICA_HEAP, "largest replica (MiB)")
-            .put(ResourceValues.HEAP_GROWTH_PER_REPLICA, "heap growth per replica (MiB/min)")
-            .put(ResourceValues.REPLICAS_CPU, "CPU of all replicas (us/op)")
-            .put(Metrics.CPU_PER_OPERATION.name(), "CPU of all replicas (us/op)")
-            .put(ResourceValues.REPLICAS_ALLOCATED, "allocation of all replicas (B/op)")
-            .put(ResourceValues.LIVE_HEAP, "JVM live heap (MiB)")
-            .put(ResourceValues.PAUSED, "GC pauses (ms)")
-            .put(ResourceValues.LONGEST_PAUSE, "longest GC pause (ms)")
-            .put(ResourceValues.THREADS, "JVM threads")
-            .build();
-
-    private static final String DISTORTED = "distorted by the leak check";
 
     private static final List<String> OF_CLIENTS =
             List.of(Metrics.THROUGHPUT.name(), Metrics.LATENCY_P50.name(), Metrics.LATENCY_P99.name());
@@ -82,18 +56,23 @@ final class RealTable {
      * @param seeds the number of runs below which a cell was interrupted
      */
     void addTo(Outcome outcome, List<String> requested, MetricRegistry registry, int seeds) {
-        outcome.tabulated(names -> frame(names, requested, registry, seeds));
+        RealFrames frames = frames(seeds);
+        List<String> measured =
+                MetricSelection.of(cells.get(0).cell().scenario()).names();
+        List<String> asked =
+                Stream.concat(requested.stream(), measured.stream()).toList();
+        outcome.sampled(names -> frames.timeline(metrics(names, registry)))
+                .tabulated(names -> names.isEmpty() && asked.isEmpty()
+                        ? withLegend(frames.withSimulations(metrics(columns(List.of(), registry), registry)))
+                        : frames.withSimulations(metrics(names.isEmpty() ? asked : names, registry)));
         Summary summary = outcome.summary();
         if (passed.isEmpty()) {
             summary.answer(List.of("a check failed, so the metrics are not valid"));
             return;
         }
-        Frame means = frame(List.of(), requested, registry, seeds).means();
-        List<Metric> columns = means.metrics().stream()
-                .map(metric -> LABELS.containsKey(metric.name()) ? metric.titled(LABELS.get(metric.name())) : metric)
-                .toList();
-        Frame table = means.with(means.labels(), columns, means.rows());
-        List<String> names = Lists.transform(columns, Metric::name);
+        Frame table = withLegend(frames.measured(metrics(columns(requested, registry), registry)))
+                .means();
+        List<String> names = Lists.transform(table.metrics(), Metric::name);
         summary.showing(names);
         if (planned.size() == 1) {
             outcome.detail("cells", "", table).unlisted();
@@ -112,57 +91,38 @@ final class RealTable {
             int column = table.columnOf(metric);
             Optional<String> ofGrowth =
                     metric.name().equals(ResourceValues.HEAP_GROWTH_PER_REPLICA) ? growth(cell) : Optional.empty();
-            (cell.isDistorted(metric) ? Optional.of(DISTORTED) : ofGrowth)
+            (cell.isDistorted(metric) ? Optional.of(RealFrames.DISTORTED) : ofGrowth)
                     .ifPresent(text -> facts.set(column, new Fact(FrameText.title(table, metric), text)));
         }
         return new Facts(facts, true);
     }
 
-    /** Returns a row for each run, with the named metrics or those of the summary. */
-    private Frame frame(List<String> names, List<String> requested, MetricRegistry registry, int seeds) {
+    private List<Metric> metrics(List<String> names, MetricRegistry registry) {
         MetricRegistry known = registry.withReported(cells.stream()
                 .flatMap(cell -> cell.runs().stream())
                 .flatMap(run -> RunFigures.of(run.real().asRunResult()).keySet().stream())
                 .distinct()
                 .toList());
-        List<Metric> metrics = Frames.metrics(known, names.isEmpty() ? columns(requested, registry) : names);
-        List<String> labels = Frames.labels(planned);
+        return Frames.metrics(known, names);
+    }
+
+    private RealFrames frames(int seeds) {
         RunLogReport notes = new RunLogReport(log);
-        List<Frame.Row> rows = new ArrayList<>();
+        List<RealFrames.Run> runs = new ArrayList<>();
         for (RealCell cell : cells) {
             for (Comparison run : cell.runs()) {
-                RunResult real = run.real().asRunResult();
                 String verdict = RunValues.verdict(
                         CheckStatus.of(run.checks()),
                         run.real().whyInvalid().isPresent(),
-                        log.thresholds().ofUnwatched(real));
-                Map<String, Measured> values = verdict.equals(RunValues.FAILED) ? Map.of() : values(cell, real);
-                boolean isCutShort = verdict.isEmpty() && cell.runs().size() < seeds;
-                rows.add(Frames.row(
-                                Frames.labelsOf(cell.cell(), labels),
-                                real.seed(),
-                                metrics,
-                                values::get,
-                                isCutShort ? RunValues.INTERRUPTED : verdict)
-                        .withCaveat(cell.hasFailed() ? "" : marks(cell, notes.caveat(cell.cell(), metrics), metrics)));
+                        log.thresholds().ofUnwatched(run.real().asRunResult()));
+                runs.add(new RealFrames.Run(
+                        cell.cell(),
+                        run,
+                        verdict.isEmpty() && cell.runs().size() < seeds ? RunValues.INTERRUPTED : verdict,
+                        metrics -> notes.caveat(cell.cell(), metrics)));
             }
         }
-        return Frames.withNotes(
-                        Frame.plus(labels, Frame.SEED), metrics, rows, names.isEmpty() ? List.of(legend()) : List.of())
-                .sharing(planned);
-    }
-
-    /** Omits what the summary does not show as a number. As there, the modeled CPU time stands for the measured one. */
-    private static Map<String, Measured> values(RealCell cell, RunResult real) {
-        Map<String, Measured> values = new HashMap<>(Measured.allOf(cell.cell().scenario(), real));
-        values.compute(
-                Metrics.CPU_PER_OPERATION.name(),
-                (name, modeled) -> values.get(Metrics.MEASURED_CPU_PER_OPERATION.name()));
-        values.keySet().removeIf(name -> HeapProbing.distorts(name, real));
-        if (growth(cell).equals(Optional.of(LeakText.TOO_SHORT))) {
-            values.remove(ResourceValues.HEAP_GROWTH_PER_REPLICA);
-        }
-        return values;
+        return new RealFrames(planned, runs);
     }
 
     /** Costs are per operation, and per second for a cell in which none succeeded. */
@@ -209,21 +169,11 @@ final class RealTable {
         return new LeakText(real).isShort() ? Optional.of(LeakText.TOO_SHORT) : Optional.empty();
     }
 
-    private static String marks(RealCell cell, String ofNotes, List<Metric> metrics) {
-        List<RealCell> row = List.of(cell);
-        return Frame.marks(
-                ofNotes,
-                anyRun(row, RealFindings::isSaturated) ? "cores busy" : "",
-                anyRun(row, real -> JitSettling.compilerFraction(real).isPresent()) ? "JIT" : "",
-                anyRun(row, real -> real.cryptography() == CryptographyUse.OMITTED) ? "no cryptography" : "",
-                metrics.stream().anyMatch(cell::isDistorted) ? DISTORTED : "");
-    }
-
-    private String legend() {
+    private Frame withLegend(Frame table) {
         String heap = anyRun(passed, RealResult::ranOnProcesses)
                 ? "the peak live heap of a server's JVM"
                 : "what a replica retains at the end";
-        return "costs are means over the replicas; the heap is " + heap;
+        return table.explained(List.of(), List.of("costs are means over the replicas; the heap is " + heap));
     }
 
     private static boolean anyRun(List<RealCell> rows, Predicate<RealResult> condition) {

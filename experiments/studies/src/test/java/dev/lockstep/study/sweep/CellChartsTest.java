@@ -52,10 +52,10 @@ class CellChartsTest {
         assertThat(chart.series())
                 .map(Series::name)
                 .containsExactly(
-                        "raft, network.loss=0",
-                        "raft, network.loss=0.01",
-                        "pbft, network.loss=0",
-                        "pbft, network.loss=0.01");
+                        "raft, network loss=0",
+                        "raft, network loss=0.01",
+                        "pbft, network loss=0",
+                        "pbft, network loss=0.01");
         assertThat(chart.series().get(0).points())
                 .map(point -> List.of(point.x(), point.y()))
                 .containsExactly(List.of(4.0, 4.0), List.of(7.0, 8.0), List.of(16.0, 0.0));

@@ -294,9 +294,9 @@ class DataChartsTest {
         Plot boxes = DataCharts.boxes(table, "p", List.of(P50));
         HeatMap map = DataCharts.heatMap(table, "p", "q", P50).map();
 
-        assertThat(points(boxes, "q=a", Form.BOXES)).hasSize(2).startsWith(Point.of(0, GAP));
-        assertThat(points(boxes, "q=a", Form.LOWER_BOUNDS)).extracting(Point::x).containsExactly(1.0);
-        assertThat(boxes.text().notes()).containsExactly("q=a: no value at p=1.");
+        assertThat(points(boxes, "a", Form.BOXES)).hasSize(2).startsWith(Point.of(0, GAP));
+        assertThat(points(boxes, "a", Form.LOWER_BOUNDS)).extracting(Point::x).containsExactly(1.0);
+        assertThat(boxes.text().notes()).containsExactly("a: no value at p=1.");
         assertThat(map.table().rows().get(0)).extracting(Cell::text).containsExactly("a", "", "above 2");
     }
 

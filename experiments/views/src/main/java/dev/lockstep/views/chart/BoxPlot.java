@@ -9,6 +9,7 @@ import dev.lockstep.page.Series;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.results.DeadlineText;
 import dev.lockstep.results.Frame;
+import dev.lockstep.results.FrameNames;
 import dev.lockstep.sweep.Measured;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -58,11 +59,12 @@ final class BoxPlot {
                 : LabelAxis.categories(means, x);
         List<String> dropped = Stream.concat(POOLED.stream(), MeanPlot.along(table, x).stream())
                 .toList();
+        FrameNames names = new FrameNames(table);
         BoxPlot plot = new BoxPlot(table);
         for (int box = 0; box < plot.samples.size(); box++) {
             List<String> labels = plot.samples.get(box).get(0).labels();
             String value = isSingle ? "" : labels.get(table.labelOf(MeanPlot.column(table, x)));
-            String rows = PlotNotes.name(table, table.without(dropped, table.labels()), table.without(dropped, labels));
+            String rows = names.rows(table.without(dropped, table.labels()), table.without(dropped, labels));
             for (Metric metric : y.metrics()) {
                 String name = y.lineName(rows, metric);
                 Double place = axis.places().get(value);

@@ -10,6 +10,7 @@ import dev.lockstep.page.Scale;
 import dev.lockstep.page.Series;
 import dev.lockstep.results.DeadlineText;
 import dev.lockstep.results.Frame;
+import dev.lockstep.results.FrameNames;
 import dev.lockstep.sweep.Measured;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,11 +89,12 @@ public final class DistributionPlot {
         Map<List<String>, List<Frame.Row>> groups = table.groupsWithout(POOLED);
         double coarseness =
                 Math.min(MAX_COARSENESS, Math.max(1, groups.size() * x.metrics().size() / FINE_CURVES));
+        FrameNames names = new FrameNames(table);
         List<Series> series = new ArrayList<>();
         List<String> notes = new ArrayList<>();
         List<String> bounds = new ArrayList<>();
         groups.forEach((key, rows) -> x.metrics().forEach(metric -> {
-            String name = x.lineName(PlotNotes.name(table, table.without(POOLED, table.labels()), key), metric);
+            String name = x.lineName(names.rows(table.without(POOLED, table.labels()), key), metric);
             Sample sample = samples.containsKey(key) ? samples.get(key) : Sample.of(rows, table.columnOf(metric));
             series.add(new Series(name, Form.STEP, steps(sample, coarseness)));
             if (sample.exact() < sample.all()) {

@@ -9,6 +9,7 @@ import dev.lockstep.page.HeatMap;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.results.DeadlineText;
 import dev.lockstep.results.Frame;
+import dev.lockstep.results.FrameNames;
 import dev.lockstep.sweep.Estimate;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -31,12 +32,10 @@ final class HeatMaps {
     static HeatMap of(Frame means, String x, Metric metric) {
         Map<List<String>, List<Frame.Row>> rows = means.groupsWithout(MeanPlot.along(means, x));
         List<String> others = means.without(MeanPlot.along(means, x), means.labels());
-        ChartAxis names = ChartAxis.categories(
-                "",
-                rows.keySet().stream()
-                        .map(key -> PlotNotes.name(means, others, key))
-                        .toList());
-        return of(means, x, names, List.copyOf(rows.values()), metric);
+        FrameNames names = new FrameNames(means);
+        ChartAxis y = ChartAxis.categories(
+                "", rows.keySet().stream().map(key -> names.rows(others, key)).toList());
+        return of(means, x, y, List.copyOf(rows.values()), metric);
     }
 
     /** Returns a map whose rows are the values of y. Numbers ascend from the bottom, as on any y axis. */
@@ -60,15 +59,16 @@ final class HeatMaps {
                         || MeanPlot.along(means, y).contains(label)
                         || means.valuesOf(label).size() == 1)
                 .toList();
-        List<String> names = Lists.transform(
+        FrameNames names = new FrameNames(means);
+        List<String> categories = Lists.transform(
                 rows,
                 row -> Frame.marks(
-                        row.get(0).labels().get(column),
-                        PlotNotes.name(
-                                means,
+                        names.value(
+                                means.labels().get(column), row.get(0).labels().get(column)),
+                        names.rows(
                                 means.without(unnamed, means.labels()),
                                 means.without(unnamed, row.get(0).labels()))));
-        HeatMap map = of(means, x, ChartAxis.categories(axis.axis().name(), names), rows, metric);
+        HeatMap map = of(means, x, ChartAxis.categories(axis.axis().name(), categories), rows, metric);
         List<String> notes = new ArrayList<>();
         long blanks = map.values().stream()
                 .flatMap(List::stream)

@@ -1,8 +1,10 @@
 package dev.lockstep.views.chart;
 
 import com.google.common.collect.Lists;
+import dev.lockstep.metric.MetricLabel;
 import dev.lockstep.page.ChartAxis;
 import dev.lockstep.results.Frame;
+import dev.lockstep.results.FrameNames;
 import dev.lockstep.sweep.NumericAxis;
 import java.util.HashMap;
 import java.util.List;
@@ -21,8 +23,6 @@ record LabelAxis(ChartAxis axis, Map<String, Double> places) {
     /** With more values, ticks at each would be a dense and uneven grid. */
     private static final int MAX_TICKS = 12;
 
-    private static final Pattern RATE = Pattern.compile("offered|(workload\\.(.*\\.)?)?rate");
-
     /** What sets the load of a closed loop. */
     private static final Pattern CONCURRENCY = Pattern.compile("clients|(workload\\.(.*\\.)?)?outstanding");
 
@@ -38,23 +38,26 @@ record LabelAxis(ChartAxis axis, Map<String, Double> places) {
                 .distinct()
                 .toList();
         return NumericAxis.of(label, label.equals("node") ? List.of() : values)
-                .map(numbers -> numeric(table.heading(label), numbers))
-                .orElseGet(() -> categorical(table.heading(label), table.valuesOf(label)));
+                .map(numbers -> numeric(new FrameNames(table).heading(label), numbers))
+                .orElseGet(() -> categorical(table, label, table.valuesOf(label)));
     }
 
     /** Returns the values of a label, or the periods, as categories. Numbers ascend, and keep their spelling. */
     static LabelAxis categories(Frame table, String label) {
         String column = MeanPlot.column(table, label);
         LabelAxis any = of(table, column);
-        String name = MeanPlot.isTime(table, label)
-                ? "time (s)"
-                : RATE.matcher(label).matches() ? any.axis.title() : table.heading(label);
-        return any.isNumeric() ? categorical(name, List.copyOf(any.places.keySet())) : any;
+        if (!any.isNumeric()) {
+            return any;
+        }
+        LabelAxis numbers = categorical(table, column, List.copyOf(any.places.keySet()));
+        return MeanPlot.isTime(table, label)
+                ? new LabelAxis(ChartAxis.categories("time (s)", numbers.axis.categories()), numbers.places)
+                : numbers;
     }
 
     /** Returns the label that sets the load. A rate comes first, because the clients of an open loop only share it. */
     static Optional<String> load(List<String> labels) {
-        return Stream.of(RATE, CONCURRENCY, THINK_TIME)
+        return Stream.of(FrameNames.RATE, CONCURRENCY, THINK_TIME)
                 .flatMap(kind -> labels.stream().filter(kind.asMatchPredicate()).sorted())
                 .findFirst();
     }
@@ -63,19 +66,20 @@ record LabelAxis(ChartAxis axis, Map<String, Double> places) {
         return !axis.hasCategories();
     }
 
-    private static LabelAxis categorical(String label, List<String> values) {
+    private static LabelAxis categorical(Frame table, String label, List<String> values) {
+        FrameNames names = new FrameNames(table);
         Map<String, Double> places = new HashMap<>();
         values.forEach(value -> places.put(value, (double) places.size()));
         return new LabelAxis(
-                ChartAxis.categories(label, Lists.transform(values, value -> value.isEmpty() ? "not set" : value)),
+                ChartAxis.categories(
+                        names.heading(label).title(),
+                        Lists.transform(values, value -> value.isEmpty() ? "not set" : names.value(label, value))),
                 places);
     }
 
-    private static LabelAxis numeric(String heading, NumericAxis values) {
-        String label = values.path();
-        String unit = values.unit().isEmpty() && RATE.matcher(label).matches() ? "op/s" : values.unit();
-        ChartAxis axis = ChartAxis.linear(
-                heading.equals(Frame.OFFERED) ? "offered load" : heading, heading.endsWith(")") ? "" : unit);
+    private static LabelAxis numeric(MetricLabel heading, NumericAxis values) {
+        boolean keepsUnit = values.unit().isEmpty() || heading.text().endsWith(")");
+        ChartAxis axis = ChartAxis.linear(heading.text(), keepsUnit ? heading.unit() : values.unit());
         Map<String, Double> places = values.numbers();
         return new LabelAxis(places.size() > MAX_TICKS ? axis : axis.withTicks(places.values()), places);
     }

@@ -12,6 +12,7 @@ import dev.lockstep.page.Form;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.results.DeadlineText;
 import dev.lockstep.results.Frame;
+import dev.lockstep.results.FrameNames;
 import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.Measured;
 import dev.lockstep.sweep.MetricSample;
@@ -31,6 +32,7 @@ final class MeanPlot {
     private static final int MAX_NAMED_POINTS = 8;
 
     private final Frame table;
+    private final FrameNames names;
     private final MetricAxis y;
 
     /** The labels in which the points of a line differ. Except for periods, the last one places them. */
@@ -43,6 +45,7 @@ final class MeanPlot {
     private MeanPlot(Frame table, MetricAxis y, List<String> along, Form form) {
         y.metrics().forEach(table::columnOf);
         this.table = table;
+        this.names = new FrameNames(table);
         this.y = y;
         this.along = along;
         this.series = new MeanSeries(form);
@@ -199,7 +202,7 @@ final class MeanPlot {
     /** Adds a note for each combination of the labels that are not on x, with the categories that have it. */
     private void addDescriptions(String x) {
         table.groupsWithout(List.of(x)).forEach((key, rows) -> {
-            String description = PlotNotes.name(table, table.without(List.of(x), table.labels()), key);
+            String description = names.rows(table.without(List.of(x), table.labels()), key);
             if (!description.isEmpty()) {
                 notes.add(description + ": "
                         + String.join(
@@ -213,7 +216,7 @@ final class MeanPlot {
         table.groupsWithout(along)
                 .forEach((key, rows) -> y.metrics()
                         .forEach(metric -> addLine(
-                                y.lineName(PlotNotes.name(table, table.without(along, table.labels()), key), metric),
+                                y.lineName(names.rows(table.without(along, table.labels()), key), metric),
                                 rows.stream()
                                         .sorted(Comparator.comparingDouble(row -> place.of(row, metric)))
                                         .toList(),

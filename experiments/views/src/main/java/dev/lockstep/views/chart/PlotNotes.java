@@ -3,7 +3,7 @@ package dev.lockstep.views.chart;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.page.FigureNotes;
 import dev.lockstep.results.Frame;
-import dev.lockstep.sweep.ArmGrid;
+import dev.lockstep.results.FrameNames;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -12,11 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** Names the lines and points of a figure, and writes the text below it. */
-final class PlotNotes {
+public final class PlotNotes {
     /** A query has a problem for each failed run. The verdicts name every cell, so a few of these suffice. */
     private static final int MAX_PROBLEMS = 5;
 
@@ -35,12 +33,16 @@ final class PlotNotes {
             problems.add("The table has "
                     + NumberFormats.counted(table.problems().size() - MAX_PROBLEMS, "more problem") + ".");
         }
-        // a row has the caveat of its cell, which may come from a single run
-        List<String> notes = new ArrayList<>(ofRows(table, Frame.Row::caveat, "in some or all runs"));
+        List<String> notes = new ArrayList<>(caveats(table));
         notes.addAll(ownNotes);
         notes.addAll(table.rows().isEmpty() ? List.of("The table has no rows.") : List.of());
         notes.addAll(table.notes());
         return new FigureNotes(problems, bounds, notes);
+    }
+
+    /** Returns a line for each caveat. A row has that of its cell, which may come from a single run. */
+    public static List<String> caveats(Frame table) {
+        return ofRows(table, Frame.Row::caveat, "in some or all runs");
     }
 
     /** Returns a line for each verdict or caveat, with the cells that have it: {@code FAILED: raft, nodes=5 (seed 2); pbft, nodes=4}. */
@@ -53,6 +55,7 @@ final class PlotNotes {
             return List.of(ofFirst + ": " + ofAll);
         }
         List<String> dropped = Frame.plus(WITHIN_RUN, Frame.SEED);
+        FrameNames names = new FrameNames(table);
         Map<String, List<String>> cellsByMark = new LinkedHashMap<>();
         table.groupsWithout(dropped).forEach((key, rows) -> {
             Map<String, Set<String>> seedsByMark = new LinkedHashMap<>();
@@ -65,7 +68,7 @@ final class PlotNotes {
                         .add(seed);
             }
             seedsByMark.remove("");
-            String cell = name(table, table.without(dropped, table.labels()), key);
+            String cell = names.rows(table.without(dropped, table.labels()), key);
             seedsByMark.forEach((text, seeds) -> cellsByMark
                     .computeIfAbsent(text, first -> new ArrayList<>())
                     .add(runs(cell, seeds, all.size())));
@@ -83,17 +86,5 @@ final class PlotNotes {
                 ? NumberFormats.countedOf(seeds.size(), all, "seed")
                 : (seeds.size() == 1 ? "seed " : "seeds ") + String.join(", ", seeds);
         return cell.isEmpty() ? which : cell + " (" + which + ")";
-    }
-
-    /** Returns the name of the rows with these values of these labels, such as {@code raft, nodes=5}. */
-    static String name(Frame table, List<String> labels, List<String> values) {
-        return IntStream.range(0, labels.size())
-                .filter(i -> !values.get(i).isEmpty())
-                .mapToObj(i -> switch (labels.get(i)) {
-                    case ArmGrid.ARM, ArmGrid.VARIANT, "protocol", "kind", Frame.CHANGE, Frame.EFFECT -> values.get(i);
-                    case "node" -> "node " + values.get(i);
-                    default -> table.heading(labels.get(i)) + "=" + values.get(i);
-                })
-                .collect(Collectors.joining(", "));
     }
 }

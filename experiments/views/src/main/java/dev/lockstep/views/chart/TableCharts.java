@@ -79,7 +79,10 @@ public final class TableCharts {
         }
         if (plot.kind() == NamedTable.Kind.GRID && plot.x() != null) {
             chart = Chart.of(
-                    MetricLabel.of(metrics.get(0)).title() + " by " + plot.x(), chart.x(), chart.y(), chart.series());
+                    MetricLabel.of(metrics.get(0)).title() + " by " + chart.x().name(),
+                    chart.x(),
+                    chart.y(),
+                    chart.series());
         }
         return chart.x().hasCategories() && chart.x().categories().size() > PageCharts.MAX_BARS
                 ? List.of()

@@ -1,0 +1,135 @@
+package dev.lockstep.study.real;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.data.TextFiles;
+import dev.lockstep.node.Internal;
+import dev.lockstep.protocol.Metric;
+import dev.lockstep.results.Frame;
+import dev.lockstep.results.NoteReport;
+import dev.lockstep.runlog.RunValues;
+import dev.lockstep.scenario.CheckStatus;
+import dev.lockstep.scenario.Comparison;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.notes.RunNote;
+import dev.lockstep.scenario.syntax.FormatHeader;
+import dev.lockstep.sweep.Cell;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the directory of {@code real --out} as tables. It has no record of thresholds. */
+@Internal
+public final class StoredRealRuns {
+    private static final String RUN = "run.json";
+
+    private final Path directory;
+    private final List<Cell> cells = new ArrayList<>();
+    private final List<RealFrames.Run> runs = new ArrayList<>();
+
+    /**
+     * Reads a single run, or those of a grid.
+     *
+     * @throws InvalidInputException if the directory has none, or one lacks its simulation
+     */
+    public StoredRealRuns(Path directory) {
+        this.directory = directory;
+        if (Files.exists(directory.resolve(RUN))) {
+            add(null, read(directory), false);
+        }
+        boolean isSingle = !runs.isEmpty();
+        while (!isSingle && Files.exists(ofCell(cells.size()))) {
+            addCell(cells.size());
+        }
+        if (runs.isEmpty()) {
+            throw new InvalidInputException("directory=" + directory + " must have the runs of real --out or saveTo");
+        }
+    }
+
+    /** Returns whether a directory has runs in real time, rather than a sweep. */
+    public static boolean areIn(Path directory) {
+        return Files.exists(directory.resolve("resources.csv"))
+                || Files.exists(directory.resolve("cell-0").resolve("scenario.yaml"));
+    }
+
+    /** Returns a row for each run and for its simulation. */
+    public Frame table(List<Metric> metrics) {
+        return withProblems(new RealFrames(cells, runs).withSimulations(metrics));
+    }
+
+    /** Returns a row for each second of each run. */
+    public Frame timeline(List<Metric> metrics) {
+        return withProblems(new RealFrames(cells, runs).timeline(metrics));
+    }
+
+    private Frame withProblems(Frame table) {
+        long open = runs.stream()
+                .filter(run ->
+                        !run.verdict().isEmpty() || CheckStatus.of(run.both().checks()) != CheckStatus.PASSED)
+                .count();
+        return table.explained(
+                open == 0 ? List.of() : List.of(open + " of " + runs.size() + " real runs did not pass"), List.of());
+    }
+
+    private Path ofCell(int index) {
+        return directory.resolve("cell-" + index);
+    }
+
+    /** Cells run in order, so one with fewer seeds than the first was interrupted. */
+    private void addCell(int index) {
+        List<JsonNode> files = seeds(index).stream()
+                .map(StoredRealRuns::read)
+                .sorted(Comparator.comparingLong(file -> file.at("/real/seed").longValue()))
+                .toList();
+        Map<String, String> parameters = new LinkedHashMap<>();
+        files.forEach(file -> file.path("parameters")
+                .properties()
+                .forEach(
+                        field -> parameters.put(field.getKey(), field.getValue().asText())));
+        Cell cell = Cell.of(index, parameters, Scenario.fromFile(ofCell(index).resolve("scenario.yaml")));
+        cells.add(cell);
+        boolean isCutShort = files.size() < seeds(0).size();
+        files.forEach(file -> add(cell, file, isCutShort));
+    }
+
+    private List<Path> seeds(int cell) {
+        try (Stream<Path> entries = Files.list(ofCell(cell))) {
+            return entries.filter(entry -> Files.exists(entry.resolve(RUN))).toList();
+        } catch (IOException e) {
+            throw new InvalidInputException("directory=" + ofCell(cell) + " must be readable: " + e, e);
+        }
+    }
+
+    private static JsonNode read(Path ofRun) {
+        String file = ofRun.resolve(RUN).toString();
+        JsonNode tree =
+                FormatHeader.REAL.removeFrom(file, LockstepMapper.json().readTree(TextFiles.read("file", file)));
+        if (!tree.has("virtual")) {
+            throw new InvalidInputException("file=" + file + " must have a real run with its finished simulation");
+        }
+        return tree;
+    }
+
+    private void add(@Nullable Cell cell, JsonNode file, boolean isCutShort) {
+        ObjectNode fields = ((ObjectNode) file).retain("real", "virtual");
+        // no table shows the actions, and only the protocol knows their types
+        List.of("/real", "/virtual/result")
+                .forEach(result -> fields.withObject(result).putArray("administration"));
+        Comparison both = LockstepMapper.json().bind(fields, Comparison.class);
+        String verdict = RunValues.verdict(
+                CheckStatus.of(both.checks()), both.real().whyInvalid().isPresent(), List.of());
+        String caveat = NoteReport.caveat(both.real().asRunResultWithout(RunNote.Kind.INVALID_TIMINGS), false);
+        boolean isInterrupted =
+                verdict.isEmpty() && (isCutShort || both.real().stopped().equals("STOPPED"));
+        runs.add(new RealFrames.Run(cell, both, isInterrupted ? RunValues.INTERRUPTED : verdict, metrics -> caveat));
+    }
+}
