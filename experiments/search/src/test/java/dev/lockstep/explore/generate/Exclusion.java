@@ -39,6 +39,10 @@ record Exclusion(List<String> protocols, List<String> items, String reason) {
                     "options.replication.workerThreads=true"),
             of(RAFT, "changes only timing, as a pause does", "options.snapshots.blocking=true"),
             of(List.of("swim"), "changes only the size of messages", "options.extensions.memberBytes"),
+            of(
+                    List.of("swim"),
+                    "rejects every write, which only a run at the edges may do",
+                    "options.extensions.userEvents.maxBytes=1"),
             of(PBFT, "every crash would count against f", "options.persistence=MEMORY"),
             of(PBFT, "one Byzantine replica could forge a result", "options.clients.replyQuorum=1"),
             of(EPIDEMICS, "the user chooses the graph, and generated options keep it", "options.peers.graph"),
