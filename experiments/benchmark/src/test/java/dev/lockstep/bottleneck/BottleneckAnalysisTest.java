@@ -80,12 +80,12 @@ class BottleneckAnalysisTest {
         Scenario scenario = raft("duration=2s", "workload.closedLoop.outstanding=1");
         RunResult serving = Runner.run(scenario, 1);
         RunResult down = Runner.run(raft("duration=2s", "faults=[{crash: {node: [0, 1], at: 0s}}]"), 1);
-        RunResult failed =
-                Runner.run(Scenario.fromYaml("{protocol: faulty, nodes: 3, duration: 2s, options: {bug: REPLICA}}"), 1);
+        RunResult failed = Runner.run(Scenario.fromYaml("{protocol: echo, duration: 2s, options: {breakAfter: 5}}"), 1);
 
         assertThat(BottleneckAnalysis.findings(scenario, List.of(serving, down)))
                 .extracting(Finding::evidence)
                 .contains("3 operations are in flight, but a run has no latency");
+        assertThat(failed.held()).isFalse();
         assertThat(BottleneckAnalysis.findings(scenario, List.of(serving, failed)))
                 .isEmpty();
     }

@@ -11,6 +11,7 @@ import dev.lockstep.sweep.Seeds;
 import dev.lockstep.sweep.Sweep;
 import dev.lockstep.sweep.SweepExecution;
 import dev.lockstep.sweep.SweepFolder;
+import dev.lockstep.sweep.SweepFolders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,7 +42,7 @@ class StoredComparisonTest {
     private Path keep(String name, SweepExecution execution) {
         try {
             Path kept = Files.createDirectories(folder.resolve(name));
-            try (SweepFolder files = SweepFolder.create(kept, execution.plan())) {
+            try (SweepFolder files = SweepFolders.create(kept, execution.plan())) {
                 files.finish(execution.run(files));
             }
             return kept;

@@ -48,7 +48,7 @@ class RepeatedRunsTest {
     void aFailedRunGetsItsCapsule() throws IOException {
         Path old = outdated(run("old", execution(PLAN)), 1);
 
-        SweepFolder.resume(old, PLAN).close();
+        SweepFolders.resume(old, PLAN).close();
 
         assertThat(SweepFolder.capsules(old)).isDirectoryContaining("glob:**cell-0*");
     }
@@ -69,7 +69,7 @@ class RepeatedRunsTest {
         changeFingerprint(old, 4);
         Map<Path, String> before = contents(old);
 
-        assertThatThrownBy(() -> SweepFolder.resume(old, PLAN))
+        assertThatThrownBy(() -> SweepFolders.resume(old, PLAN))
                 .isInstanceOf(InvalidInputException.class)
                 .hasMessageContaining("must repeat, but cell 1 (options.breakAfter=0) with seed 2 has the fingerprint");
 

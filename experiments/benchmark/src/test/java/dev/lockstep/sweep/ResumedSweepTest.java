@@ -99,7 +99,7 @@ class ResumedSweepTest {
         List<Boolean> news = new ArrayList<>();
         for (int time = 0; time < 2; time++) {
             SweepExecution execution = new SweepExecution(plan, 1, RunExecutor.SIMULATED).stoppingCells(run -> true);
-            try (SweepFolder files = SweepFolder.resume(folder, plan)) {
+            try (SweepFolder files = SweepFolders.resume(folder, plan)) {
                 execution.goingOnFrom(files.kept()).run(run -> {
                     files.completed(run);
                     news.add(execution.isNew(run));
@@ -149,7 +149,7 @@ class ResumedSweepTest {
         };
         SweepPlan plan = sweep().plan();
         SweepExecution execution = new SweepExecution(plan, 3, counted);
-        try (SweepFolder files = SweepFolder.resume(kept, plan)) {
+        try (SweepFolder files = SweepFolders.resume(kept, plan)) {
             execution.goingOnFrom(files.kept());
             SweepSink dying = new SweepSink() {
                 private int told;

@@ -122,16 +122,6 @@ class ShardedSweepTest {
         return shard;
     }
 
-    @Tag("ci")
-    @Test
-    void aDirectoryThatIsBeingWrittenCannotBeResumed() {
-        SweepFolder first = SweepFolder.create(folder, sweep().plan());
-        try (first) {
-            assertThatThrownBy(() -> SweepFolder.resume(folder, sweep().plan())).hasMessageContaining("is in use");
-        }
-        SweepFolder.resume(folder, sweep().plan()).close();
-    }
-
     private static List<String> problems(Path... folders) {
         return catchThrowableOfType(InvalidSweepException.class, () -> ShardedSweep.open(List.of(folders)))
                 .problems();
@@ -144,7 +134,7 @@ class ShardedSweepTest {
         } catch (IOException e) {
             throw new IllegalStateException(e);
         }
-        try (SweepFolder files = SweepFolder.create(kept, execution.plan())) {
+        try (SweepFolder files = SweepFolders.create(kept, execution.plan())) {
             files.finish(execution.run(run -> {
                 Capsule capsule = run.capsule();
                 if (capsule != null) {

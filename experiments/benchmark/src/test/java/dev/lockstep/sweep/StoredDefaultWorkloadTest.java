@@ -36,7 +36,7 @@ class StoredDefaultWorkloadTest {
     @MethodSource("bases")
     void cellsShareTheLowestDefaultLoadAndTheirAssignmentsReproduceIt(ScenarioTree base, @TempDir Path directory) {
         SweepPlan plan = plan(base);
-        SweepFolder.create(directory, plan).close();
+        SweepFolders.create(directory, plan).close();
 
         assertThat(rates(plan)).containsOnly(Rate.steady(50));
         assertThat(StoredSweep.read(directory)
@@ -57,7 +57,7 @@ class StoredDefaultWorkloadTest {
         ScenarioTree base = ScenarioTree.asWritten(
                 Scenario.builder(from).workload(Workloads.openLoop(50)).build());
         SweepPlan plan = Sweep.of(base).axis("protocol", from, to).plan();
-        SweepFolder.create(directory, plan).close();
+        SweepFolders.create(directory, plan).close();
         StoredSweep stored = StoredSweep.read(directory);
 
         assertThat(((OpenLoop) plan.cells().get(1).scenario().workload())
@@ -87,7 +87,7 @@ class StoredDefaultWorkloadTest {
     @MethodSource("bases")
     void aSweepResumesAndMergesWithItsDefaultLoad(ScenarioTree base, @TempDir Path directory) {
         SweepPlan plan = plan(base);
-        SweepFolder.create(directory, plan).close();
+        SweepFolders.create(directory, plan).close();
 
         assertThat(SweepFolder.requireSame(directory, plan(base))).isEqualTo(directory);
         assertThat(StoredSweep.read(directory).wholePlan(directory).cells()).isEqualTo(plan.cells());

@@ -53,7 +53,7 @@ class StoredSettingsTest {
             throws IOException {
         SweepPlan plan = shard(preset, parameter, settings);
 
-        SweepFolder.create(folder, plan).close();
+        SweepFolders.create(folder, plan).close();
         Run run = Runner.prepare(plan.cells().get(0).scenario(), 1);
         Capsule.ofAssertion(run, run.execute(ProgressListener.NONE), "any").write(folder);
 
@@ -73,7 +73,7 @@ class StoredSettingsTest {
     void aShardThatCouldNotBeMergedIsRejectedBeforeItRuns(String parameter, String settings) {
         SweepPlan plan = shard("etcd", parameter, "settings: " + settings);
 
-        assertThatThrownBy(() -> SweepFolder.create(folder, plan))
+        assertThatThrownBy(() -> SweepFolders.create(folder, plan))
                 .hasMessageStartingWith("with --shard, settings must be valid on their own and varied by name");
     }
 
@@ -105,7 +105,7 @@ class StoredSettingsTest {
     @Test
     void aSweepWhoseAxesHaveIgnoredValuesFromAnEarlierReleaseResumes() throws IOException {
         SweepPlan plan = shard("etcd", "settings={election-timeout: 600, auth-token: hunter2}", "");
-        SweepFolder.create(folder, plan).close();
+        SweepFolders.create(folder, plan).close();
         Path file = folder.resolve(SweepFolder.SWEEP_JSON);
         Files.writeString(file, Files.readString(file).replace("(not stored)", "hunter2"));
 

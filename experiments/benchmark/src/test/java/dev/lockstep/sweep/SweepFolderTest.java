@@ -75,7 +75,7 @@ class SweepFolderTest {
     void aSweepThatEndsAnywhereLeavesAPrefixOfWholeRows(int completed) throws IOException {
         Path broken = Files.createDirectory(folder.resolve("broken"));
         Sweep sweep = sweep().parallel(2);
-        try (SweepFolder files = SweepFolder.create(broken, sweep.plan())) {
+        try (SweepFolder files = SweepFolders.create(broken, sweep.plan())) {
             int[] count = {0};
             sweep.run(run -> {
                 if (count[0]++ == completed) {
@@ -112,7 +112,7 @@ class SweepFolderTest {
             }
             return RunExecutor.SIMULATED.carryOut(index, cell, seed, worker, progress);
         }));
-        try (SweepFolder files = SweepFolder.create(stopped, plan)) {
+        try (SweepFolder files = SweepFolders.create(stopped, plan)) {
             files.finish(execution.get().run(files::completed));
         }
         assertThat(read(stopped.resolve("sweep.json")).get("complete").booleanValue())
@@ -173,7 +173,7 @@ class SweepFolderTest {
     void theFolderOfAnotherSweepIsLeftAlone() throws IOException {
         Path kept = keep(sweep(), "kept");
         byte[] before = Files.readAllBytes(kept.resolve("runs.csv"));
-        assertThatThrownBy(() -> SweepFolder.create(kept, sweep().plan()))
+        assertThatThrownBy(() -> SweepFolders.create(kept, sweep().plan()))
                 .isInstanceOf(InvalidInputException.class)
                 .hasMessageContaining(kept.toString())
                 .hasMessageContaining("has sweep.json");
@@ -183,7 +183,7 @@ class SweepFolderTest {
     @Test
     void otherFilesInTheFolderDoNoHarm() throws IOException {
         Files.writeString(folder.resolve("notes.txt"), "mine");
-        try (SweepFolder files = SweepFolder.create(folder, sweep().plan())) {
+        try (SweepFolder files = SweepFolders.create(folder, sweep().plan())) {
             assertThat(folder.resolve("runs.csv")).exists();
         }
         assertThat(folder.resolve("notes.txt")).hasContent("mine");
@@ -195,7 +195,7 @@ class SweepFolderTest {
 
     private static Path store(Sweep sweep, Path kept) throws IOException {
         SweepExecution execution = sweep.prepare();
-        try (SweepFolder files = SweepFolder.create(kept, execution.plan())) {
+        try (SweepFolder files = SweepFolders.create(kept, execution.plan())) {
             files.finish(execution.run(files));
         }
         return kept;

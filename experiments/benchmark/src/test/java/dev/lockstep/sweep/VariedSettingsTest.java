@@ -38,7 +38,7 @@ class VariedSettingsTest {
         for (ScenarioTree base : List.of(file, ScenarioTree.of(file.bind()))) {
             Path directory = root.resolve(base.equals(file) ? "file" : "scenario");
             SweepPlan plan = Sweep.of(base).axis(path, first, second).plan();
-            SweepFolder.create(directory, plan).close();
+            SweepFolders.create(directory, plan).close();
             SweepPlan resumed = Sweep.of(StoredSweep.resumedBase(directory, base))
                     .axis(path, first, second)
                     .plan();
