@@ -45,11 +45,14 @@ class GracePeriodTest {
     }
 
     @Test
-    void aSessionStopsWaitingForADrawingThatOutlastsIt() {
+    void aSessionDoesNotWaitForADrawingEvenIfTheGracePeriodNeverPasses() {
         PlotRequest plot =
                 new PlotOption.Parser().convert(directory.resolve("f.html").toString());
 
-        session.reports().draw(plot, () -> List.of(messagesOfASlowStop()));
+        session.reports().draw(plot, () -> {
+            session.awaitClose(new GracePeriod(() -> wall, () -> cpu));
+            return List.of();
+        });
 
         assertThat(messages.toString(StandardCharsets.UTF_8)).contains("interrupted: the command did not finish");
     }

@@ -78,6 +78,7 @@ public final class CommandSession {
     private @Nullable Thread shutdownHook;
     private volatile boolean isInterrupted;
     private volatile boolean isExpendable;
+    private volatile boolean isDrawing;
     private @Nullable WatchedRun watched;
 
     public CommandSession(Terminal terminal) {
@@ -401,6 +402,16 @@ public final class CommandSession {
         }
     }
 
+    /** Like {@link #expendable}, without the grace period: an unfinished figure has no partial result to wait for. */
+    <T> T drawing(Supplier<T> work) {
+        isDrawing = true;
+        try {
+            return work.get();
+        } finally {
+            isDrawing = false;
+        }
+    }
+
     public boolean isInterrupted() {
         return isInterrupted;
     }
@@ -460,7 +471,7 @@ public final class CommandSession {
     void awaitClose(GracePeriod grace) {
         long startNanos = System.nanoTime();
         while (!Uninterruptibles.awaitUninterruptibly(closed, SHUTDOWN_POLL_MILLIS, TimeUnit.MILLISECONDS)) {
-            if (grace.isOver() && isExpendable) {
+            if (isDrawing || (grace.isOver() && isExpendable)) {
                 reportUnfinished();
                 return;
             } else if (System.nanoTime() - startNanos > TimeUnit.SECONDS.toNanos(SHUTDOWN_TIMEOUT_SECONDS)) {

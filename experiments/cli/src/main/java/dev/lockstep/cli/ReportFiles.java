@@ -314,8 +314,7 @@ public final class ReportFiles {
     void draw(PlotRequest plot, Supplier<List<String>> drawing) {
         // after an earlier Ctrl-C, the figures are the partial result that the command waits for
         mayDropFigures |= !session.isInterrupted();
-        writeWithNotes(
-                "plot         ", plot.file(), () -> mayDropFigures ? session.expendable(drawing) : drawing.get());
+        writeWithNotes("plot         ", plot.file(), () -> mayDropFigures ? session.drawing(drawing) : drawing.get());
     }
 
     private void writeWithNotes(String heading, Path file, Supplier<List<String>> writing) {

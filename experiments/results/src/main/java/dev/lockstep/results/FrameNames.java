@@ -5,6 +5,7 @@ import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import dev.lockstep.metric.MetricLabel;
 import dev.lockstep.node.Internal;
+import dev.lockstep.node.RecordClass;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.sweep.ArmGrid;
@@ -19,7 +20,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * The names under which figures and printed tables show the labels of a {@link Frame} and their values. They are derived from the
@@ -32,7 +32,7 @@ public final class FrameNames {
     /** The labels that set the rate of an open loop. */
     public static final Pattern RATE = Pattern.compile("offered|(workload\\.(.*\\.)?)?rate");
 
-    private static final Set<String> FIELDS = Stream.of(Scenario.class.getRecordComponents())
+    private static final Set<String> FIELDS = RecordClass.of(Scenario.class).components().stream()
             .map(RecordComponent::getName)
             .collect(Collectors.toUnmodifiableSet());
 
