@@ -247,7 +247,7 @@ function settingsOf(one, settings) {
   return [table([{name: "setting"}, {name: "runs", figure: true, optional: true}, {name: "outcome"}, ...figureColumns],
     settings.map(row => [link(sessionLink(one.session) + "/" + row.scenarioHash, setting(row, varies) || row.scenario), number(row.runs),
       settingOutcome(row), ...figureCells(row)])),
-    h("p", {}, "Means over the runs in which no check failed. Select a setting to see its runs."),
+    h("p", {}, "Means over the runs, unless one failed a check or has no value. Select a setting to see its runs."),
     firstOf(settings.reduce((sum, row) => sum + row.runs, 0), one.runs)];
 }
 
