@@ -1,6 +1,5 @@
 package dev.lockstep.state;
 
-import com.google.common.primitives.Primitives;
 import dev.lockstep.hosting.Hosting;
 import dev.lockstep.node.Derived;
 import dev.lockstep.node.KeyField;
@@ -34,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name its simple name, or that of its supertype if it is anonymous
  * @param fields its readable instance fields, including inherited ones; key fields first
+ * @param keyFields the number of key fields
  * @param hasOwnText whether its author wrote a {@code toString} method
  * @param isValue whether it also has an {@code equals} method, so that its string represents all of its state
  * @param isFinal whether all of its fields are final
@@ -45,6 +45,7 @@ import org.jspecify.annotations.Nullable;
 record ClassShape(
         String name,
         List<Field> fields,
+        int keyFields,
         boolean hasOwnText,
         boolean isValue,
         boolean isFinal,
@@ -80,6 +81,7 @@ record ClassShape(
                 return new ClassShape(
                         type.getName() + " " + ContentText.UNREADABLE,
                         List.of(),
+                        0,
                         false,
                         false,
                         false,
@@ -101,7 +103,14 @@ record ClassShape(
                 || object instanceof Enum
                 || object instanceof Value
                 || object instanceof Duration
-                || Primitives.isWrapperType(object.getClass());
+                || object instanceof Long
+                || object instanceof Integer
+                || object instanceof Boolean
+                || object instanceof Character
+                || object instanceof Double
+                || object instanceof Float
+                || object instanceof Short
+                || object instanceof Byte;
     }
 
     /** Returns the elements of an array or collection, or null for any other object. */
@@ -161,15 +170,15 @@ record ClassShape(
             }
         }
         fields.sort(Comparator.comparing(field -> !isKey(field)));
+        int keyFields = (int) fields.stream().filter(ClassShape::isKey).count();
         Method toString = type.getMethod("toString");
         boolean isGenerated = type.isRecord() && Modifier.isFinal(toString.getModifiers());
-        boolean hasOwnText = toString.getDeclaringClass() != Object.class
-                && !isGenerated
-                && fields.stream().noneMatch(ClassShape::isKey);
+        boolean hasOwnText = toString.getDeclaringClass() != Object.class && !isGenerated && keyFields == 0;
         boolean hasEquals = type.getMethod("equals", Object.class).getDeclaringClass() != Object.class;
         return new ClassShape(
                 nameOf(type),
                 List.copyOf(fields),
+                keyFields,
                 hasOwnText,
                 hasOwnText && hasEquals,
                 fields.stream().allMatch(field -> Modifier.isFinal(field.getModifiers())),

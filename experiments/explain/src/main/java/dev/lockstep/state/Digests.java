@@ -1,10 +1,13 @@
 package dev.lockstep.state;
 
+import com.google.common.collect.Iterators;
 import com.google.common.collect.Lists;
+import com.google.common.collect.Sets;
 import dev.lockstep.node.Message;
 import dev.lockstep.protocol.Operation;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -71,7 +74,7 @@ public final class Digests {
 
     /** Returns the commands that a digest stands for; none if they are unknown. */
     public List<Operation> commands(long digest) {
-        newMessages.get().forEach(this::learn);
+        learnNewMessages();
         return contents.getOrDefault(digest, List.of());
     }
 
@@ -82,7 +85,7 @@ public final class Digests {
 
     /** Returns the name of the digest of a value, if a message contains that digest. */
     Optional<String> nameOf(Message value) {
-        newMessages.get().forEach(this::learn);
+        learnNewMessages();
         Object holder = holdersByDigest.isEmpty() ? null : holdersByDigest.get(value.contentHash());
         return Optional.ofNullable(holder)
                 .map(known -> ContentText.hasVisibleParts(known) ? shortName(value.contentHash()) : known.toString());
@@ -102,6 +105,14 @@ public final class Digests {
                         .limit(MAX_COMMANDS)
                         .map(ContentText::of)
                         .collect(Collectors.joining(", ", name + "(", more));
+    }
+
+    /** The copies of a broadcast are one object, which is read only once. */
+    private void learnNewMessages() {
+        Iterator<?> messages = newMessages.get().iterator();
+        if (messages.hasNext()) {
+            Iterators.filter(messages, Sets.newIdentityHashSet()::add).forEachRemaining(this::learn);
+        }
     }
 
     private void learn(Object message) {

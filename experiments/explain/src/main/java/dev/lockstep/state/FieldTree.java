@@ -97,6 +97,9 @@ public final class FieldTree {
         private int size;
         private long update;
 
+        /** The slot that followed this one in the last update. The order rarely changes, so this saves a lookup by key. */
+        private @Nullable Slot successor;
+
         private Slot(@Nullable Slot parent, Object key, String path, String field) {
             this.parent = parent;
             this.key = key;
@@ -228,11 +231,13 @@ public final class FieldTree {
     private void expand(Slot slot) {
         Object value = Objects.requireNonNull(slot.value);
         if (!slot.isContainer) {
-            for (Field field : ClassShape.of(value).fields()) {
+            ClassShape shape = ClassShape.of(value);
+            for (int i = 0; i < shape.fields().size(); i++) {
+                Field field = shape.fields().get(i);
                 Object part = ClassShape.read(field, value);
                 // a final reference to an object that is listed elsewhere only connects the node's components
                 if (!Modifier.isFinal(field.getModifiers()) || !seen.containsKey(part)) {
-                    visit(slot, field.getName(), part, ClassShape.isKey(field));
+                    visit(slot, field.getName(), part, i < shape.keyFields());
                 }
             }
             return;
@@ -310,6 +315,7 @@ public final class FieldTree {
         }
         slot.update = update;
         slot.isKey = isKey;
+        lastVisited().successor = slot;
         slots.add(slot);
         boolean isSame = slot.text != null && isSame(slot.value, value);
         if (isSame && slot.isImmutable) {
@@ -341,9 +347,17 @@ public final class FieldTree {
         pending.add(slot);
     }
 
+    private Slot lastVisited() {
+        return slots.isEmpty() ? root : slots.get(slots.size() - 1);
+    }
+
     /** Returns the slot for a field or element, or null if the limits exclude it. */
     private @Nullable Slot child(Slot parent, Object key) {
-        Slot slot = parent.children.get(key);
+        Slot slot = lastVisited().successor;
+        if (slot != null && slot.update == update - 1 && parent.equals(slot.parent) && slot.key.equals(key)) {
+            return slot;
+        }
+        slot = parent.children.get(key);
         if (slot != null) {
             // distinct keys can have the same text
             return slot.update == update ? child(parent, key + " #" + ++parent.duplicateKeys) : slot;

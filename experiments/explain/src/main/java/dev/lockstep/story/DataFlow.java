@@ -1,6 +1,7 @@
 package dev.lockstep.story;
 
 import com.google.common.collect.Iterables;
+import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.state.StateHistory;
 import dev.lockstep.trace.Dispatch;
 import java.util.List;
@@ -22,14 +23,14 @@ record DataFlow(
     static final int STATE_EVENTS = 20_000;
 
     /** A first slice, from messages and protocol events alone, selects where to read the state that refines it. */
-    static DataFlow of(Recording recording, int stateEvents) {
+    static DataFlow of(Recording recording, int stateEvents, ProgressListener progress) {
         TracedValues values = new TracedValues(recording);
         ByteTrace bytes = recording.bytes().orElse(null);
         if (bytes != null) {
             return ofServers(recording, values, bytes, stateEvents);
         }
         DataFlow first = of(recording, values, new StateHistory(List.of()));
-        return of(recording, values, StateReplay.record(recording, values, first.slice, stateEvents));
+        return of(recording, values, StateReplay.record(recording, values, first.slice, stateEvents, progress));
     }
 
     /** The slice of whole servers consists of the events of their timeline, and their state of their files. */

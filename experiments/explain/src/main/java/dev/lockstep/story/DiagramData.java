@@ -27,12 +27,12 @@ record DiagramData(String json, List<Dispatch> window, List<String> omissions) {
      * latest events fill the rest.
      */
     static DiagramData of(Recording recording, int events, long maxBytes) {
-        DataFlow flow = recording.dataFlow();
+        DataFlow flow = recording.dataFlow(recording.cancellation());
         String state = packed(DiagramState.of(recording, flow));
         int limit = flow.state().events().size();
         while (state.length() > maxBytes / 3 && limit > 0) {
             limit /= 3;
-            flow = DataFlow.of(recording, limit);
+            flow = DataFlow.of(recording, limit, recording.cancellation());
             state = packed(DiagramState.of(recording, flow));
         }
         return of(recording, recording.latest(events), flow, state, maxBytes);

@@ -72,11 +72,11 @@ public final class Recording {
     private final Supplier<Story> trace = Suppliers.memoize(() -> build(usualSentences()));
     private final Supplier<Optional<ByteTrace>> bytes = Suppliers.memoize(this::followBytes);
     private final Supplier<Optional<DataTimeline>> timeline = Suppliers.memoize(this::findTimeline);
-    private final Supplier<DataFlow> dataFlow = Suppliers.memoize(() -> DataFlow.of(this, DataFlow.STATE_EVENTS));
     private final Digests digests = Digests.of(() -> Iterables.concat(
             Lists.transform(graph().dispatches(), Dispatch::content),
             Lists.transform(graph().observed(), ObservedEvent::payload)));
     private final EventFormatter formatter;
+    private @Nullable DataFlow dataFlow;
     private int diagramLogLines = DIAGRAM_LOG_LINES;
 
     Recording(
@@ -314,12 +314,15 @@ public final class Recording {
      * effects. This repeats the run to read the state of the nodes.
      */
     @Internal
-    public List<String> dataFlow(int steps) {
-        return new DataFlowText(this, dataFlow()).lines(steps);
+    public List<String> dataFlow(int steps, ProgressListener listener) {
+        return new DataFlowText(this, dataFlow(listener)).lines(steps);
     }
 
-    DataFlow dataFlow() {
-        return dataFlow.get();
+    synchronized DataFlow dataFlow(ProgressListener listener) {
+        if (dataFlow == null) {
+            dataFlow = DataFlow.of(this, DataFlow.STATE_EVENTS, listener);
+        }
+        return dataFlow;
     }
 
     /** Prepares a repetition of the run, or returns null if it cannot be repeated. */

@@ -62,7 +62,8 @@ final class StateReplay implements DispatchListener {
      *
      * @param slice the events to prefer, most relevant first; the others are those around the violation
      */
-    static StateHistory record(Recording recording, TracedValues values, List<Dispatch> slice, int limit) {
+    static StateHistory record(
+            Recording recording, TracedValues values, List<Dispatch> slice, int limit, ProgressListener progress) {
         List<Integer> nodes = nodes(recording, slice);
         List<Dispatch> all = recording.graph().dispatches();
         Run run = all.isEmpty() || limit == 0 ? null : recording.repetition();
@@ -70,11 +71,10 @@ final class StateReplay implements DispatchListener {
                 new StateRecorder(run == null ? recording.run() : run, nodes, recording.digests(), values);
         if (run != null) {
             StateReplay replay = new StateReplay(recording, run, recorder, slice, limit);
-            replay.execute(recording.cancellation());
+            replay.execute(progress);
             int done = recorder.history().events().size();
             if (recorder.usage() > 1 && !recorder.history().events().contains(replay.last)) {
-
-                return record(recording, values, slice, Math.min(done, limit) / 3);
+                return record(recording, values, slice, Math.min(done, limit) / 3, recording.cancellation());
             }
         } else if (!all.isEmpty() && limit > 0 && !SpaceTimeDiagram.endsEarly(recording, all)) {
             recorder.record(all.get(all.size() - 1), null);
@@ -119,14 +119,14 @@ final class StateReplay implements DispatchListener {
                 .toList();
     }
 
-    private void execute(ProgressListener cancellation) {
+    private void execute(ProgressListener progress) {
         run.simulation().listen(this);
         run.listen((point, type, subject, node, peer, timeNanos) -> {
             if (point == TriggerPoint.SYNC && type.equals("force") && current != null && isWanted(current.event())) {
                 recorder.history().blockingSyncs().add(current.event());
             }
         });
-        run.check(cancellation);
+        run.check(progress);
         finishEvent(null);
     }
 

@@ -1,5 +1,7 @@
 package dev.lockstep.cli.failure;
 
+import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
+
 import com.google.common.primitives.Ints;
 import dev.lockstep.cli.CommandLines;
 import dev.lockstep.cli.ExitCode;
@@ -82,7 +84,7 @@ public final class ExplainCommand extends Subcommand {
                     capsule.seed(),
                     capsule.violation(),
                     picture.isRequested() ? picture.events() : Recording.USUAL_EVENTS,
-                    progress);
+                    progress.expectingEndAt(capsule.violation().timeNanos()));
         }
         out.println(
                 "seed " + capsule.seed() + "   scenario " + recording.result().scenario());
@@ -113,8 +115,15 @@ public final class ExplainCommand extends Subcommand {
                                 .story(sentences == null ? recording.usualSentences() : sentences)
                                 .text());
         int stepLimit = steps != null ? steps : summary.isEmpty() ? DEFAULT_STEPS : 0;
-        printSection(stepLimit == 0 ? List.of() : recording.dataFlow(stepLimit));
+        printSection(stepLimit == 0 ? List.of() : dataFlow(recording, stepLimit));
         printSection(recording.log(summary.isEmpty() || logLines != null ? logLimit : 0));
+    }
+
+    private List<String> dataFlow(Recording recording, int stepLimit) {
+        try (ConsoleProgress progress = session.progress("reading the state", ConsoleProgress.Unit.VIRTUAL_TIME)) {
+            long endNanos = Math.round(recording.result().virtualSeconds() * NANOS_PER_SECOND);
+            return recording.dataFlow(stepLimit, progress.expectingEndAt(endNanos));
+        }
     }
 
     private void printSection(List<String> lines) {

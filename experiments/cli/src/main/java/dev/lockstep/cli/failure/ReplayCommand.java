@@ -127,7 +127,7 @@ public final class ReplayCommand extends Subcommand {
         out.flush();
         LastingReplay lasting;
         try (ConsoleProgress progress = session.progress(ConsoleProgress.Unit.VIRTUAL_TIME)) {
-            lasting = LastingReplay.of(capsule, progress, progress::update);
+            lasting = LastingReplay.of(capsule, progress.expectingEndAt(violation.timeNanos()), progress::update);
         }
         Replay replay = lasting.replay();
         CheckText.knownFailures(CheckSummary.of(replay.result().checks())).forEach(out::println);

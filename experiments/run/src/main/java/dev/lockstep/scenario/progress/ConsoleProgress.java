@@ -64,6 +64,7 @@ public final class ConsoleProgress implements ProgressListener, AutoCloseable {
     private long done = -1;
 
     private long total;
+    private long expectedEnd = Long.MAX_VALUE;
     private String detail = "";
 
     /** The position in a run that is in progress, if runs are counted. */
@@ -124,6 +125,12 @@ public final class ConsoleProgress implements ProgressListener, AutoCloseable {
         return this;
     }
 
+    /** Makes a position the total until the work passes it. A replay is expected to end at its failure. */
+    public synchronized ConsoleProgress expectingEndAt(long position) {
+        expectedEnd = position;
+        return this;
+    }
+
     /** Returns a meter that, once work is planned in it, determines the remaining time instead of the position. */
     public WorkMeter work() {
         return work;
@@ -170,11 +177,19 @@ public final class ConsoleProgress implements ProgressListener, AutoCloseable {
 
     /** Reports a position, and a text to show after it. */
     public synchronized void reached(long position, long end, String text) {
-        done = position;
-        total = end;
+        setPosition(position, end);
         detail = text;
         runEndNanos = 0;
         tick();
+    }
+
+    private void setPosition(long position, long end) {
+        if (position > expectedEnd) {
+            remaining.rescale((double) Math.min(end, expectedEnd) / end);
+            expectedEnd = Long.MAX_VALUE;
+        }
+        done = position;
+        total = Math.min(end, expectedEnd);
     }
 
     /** Shows a text instead of a position. */
@@ -189,8 +204,7 @@ public final class ConsoleProgress implements ProgressListener, AutoCloseable {
                 runNanos = nowNanos;
                 runEndNanos = endNanos;
             } else {
-                done = nowNanos;
-                total = endNanos;
+                setPosition(nowNanos, endNanos);
             }
         }
         poll();

@@ -76,6 +76,13 @@ final class RemainingTime {
         }
     }
 
+    /** Multiplies the recorded fractions, because the total has changed. */
+    void rescale(double factor) {
+        origin = new Sample(origin.elapsedNanos, origin.fraction * factor);
+        halfway = origin;
+        secondHalf.clear();
+    }
+
     /** Returns whether both paces finish all the work within a time since its start. */
     boolean endsWithin(long nanos) {
         double left = hasPace() ? Math.max(overallNanos(), recentNanos()) : nanosAtPaceSince(START);

@@ -56,6 +56,19 @@ class ConsoleProgressTest {
                         "lockstep: sweep, after 20 s: 20 of 1,500 runs, about 25 min left");
     }
 
+    @Test
+    void aReplayEndsAtItsFailureUnlessItGetsPastIt() {
+        ConsoleProgress progress = progress(Unit.VIRTUAL_TIME, false).expectingEndAt(SECONDS.toNanos(150));
+        for (seconds = 1; seconds <= 20; seconds++) {
+            progress.pollAt(SECONDS.toNanos(10 * seconds), SECONDS.toNanos(1_000), 0);
+        }
+
+        assertThat(lines())
+                .containsExactly(
+                        "lockstep: sweep, after 10 s: 100 of 150 s of virtual time, about 5 s left",
+                        "lockstep: sweep, after 20 s: 200 of 1,000 s of virtual time, about 80 s left");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "200, 'after 10 s: 55 of 3,000 runs, about 5 min left'",
