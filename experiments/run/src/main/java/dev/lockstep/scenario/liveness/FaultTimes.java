@@ -13,6 +13,7 @@ import dev.lockstep.measure.Quorum;
 import dev.lockstep.measure.QuorumConnectivity;
 import dev.lockstep.network.LinkRule;
 import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.TypeNames;
 import dev.lockstep.scenario.FaultWindow;
 import dev.lockstep.scenario.faults.FaultEnds;
 import java.time.Duration;
@@ -91,7 +92,7 @@ public final class FaultTimes {
                 settled = until.plus(settling.apply(until.minus(since)));
             }
         }
-        Duration last = lastArrival(ofLinks, ends);
+        Duration last = lastArrivalOfAnyType(ofLinks, ends);
         return last.compareTo(settled) > 0 ? last : settled;
     }
 
@@ -121,6 +122,25 @@ public final class FaultTimes {
     /** Returns whether a fault, or one that it may inject, acts on links. */
     static boolean affectsLinks(Fault fault) {
         return withInjected(fault).anyMatch(each -> FaultType.of(each).scope() == FaultType.Scope.LINKS);
+    }
+
+    /** A message has one type, so the delays of different types do not add up. */
+    private static Duration lastArrivalOfAnyType(List<Fault> faults, FaultEnds ends) {
+        return faults.stream()
+                .flatMap(fault ->
+                        fault instanceof LinkFault.DelayMessages late ? Stream.of(typeOf(late)) : Stream.empty())
+                .distinct()
+                .map(type -> faults.stream()
+                        .filter(fault -> !(fault instanceof LinkFault.DelayMessages late)
+                                || typeOf(late).equals(type))
+                        .toList())
+                .map(ofType -> lastArrival(ofType, ends))
+                .max(Comparator.naturalOrder())
+                .orElseGet(() -> lastArrival(faults, ends));
+    }
+
+    private static String typeOf(LinkFault.DelayMessages fault) {
+        return TypeNames.matchedBy(fault.type());
     }
 
     /**

@@ -138,7 +138,7 @@ final class FaultImpactAnalysis {
                 fault.text(cluster),
                 longest.map(Interruption::nanos).orElse(0L) / NANOS_PER_SECOND,
                 recovery,
-                recovery == null && successes.isLost(begin, resumed, startNanos, stopNanos),
+                recovery == null && successes.isConclusive(begin, resumed, startNanos, stopNanos),
                 isOpen || isUndecided);
     }
 
