@@ -82,3 +82,10 @@ mutants:
       - in: gossip/antientropy/AntiEntropyNode
         replace: "log.sync(context);"
         by: ""
+  - name: certificate-expires-early
+    fault: a death certificate expires after half of its lifetime
+    known: model of Demers et al., section 2.1
+    edits:
+      - in: gossip/antientropy/Certificates
+        replace: return !neverExpire() && certificate.activatedNanos() + lifetime.toNanos() <= clockNanos;
+        by: return !neverExpire() && certificate.activatedNanos() + lifetime.toNanos() / 2 <= clockNanos;

@@ -465,3 +465,33 @@ mutants:
       - in: raft/ReplicaCounts
         replace: this.majority = Quorum.REPLICATION.size(options, voters.cardinality());
         by: this.majority = Math.min(4, Quorum.REPLICATION.size(options, voters.cardinality()));
+  - name: lease-returns-after-a-failed-transfer
+    fault: a leader reads under its lease again once a transfer has timed out, although TimeoutNow may still arrive
+    known: model of the dissertation, 6.4.1
+    edits:
+      - in: raft/LeadershipTransfer
+        replace: context.emit(new RaftEvent.TransferGivenUp(server.term(), expired.to()));
+        by: >-
+          context.emit(new RaftEvent.TransferGivenUp(server.term(), expired.to()));
+          if (leaderRole != null) { leaderRole.leaseRevoked = false; }
+  - name: snapshot-discards-a-matching-log
+    fault: a follower installs a snapshot although its log has the snapshot's last entry, and loses the entries after it
+    known: model of Raft Figure 13, step 6
+    edits:
+      - in: raft/SnapshotReceiver
+        replace: "|| server.log.matches(message.lastIndex(), message.lastTerm())"
+        by: ""
+  - name: ignores-a-deposed-leader
+    fault: a server drops entries of an earlier term without a response
+    known: model of Raft §5.1
+    edits:
+      - in: raft/AppendEntriesReceiver
+        replace: context.send(from, new Rejected(server.term(), NO_ROUND, 0, 0));
+        by: ""
+  - name: responds-to-every-acknowledgment
+    fault: a leader sends an empty message for each acknowledgment, which is acknowledged in turn
+    known: model of a message storm
+    edits:
+      - in: raft/Replication
+        replace: "} else if (probes && leader.progress[follower].awaitsAcknowledgement()) {"
+        by: "} else {"

@@ -1,6 +1,7 @@
 package dev.lockstep.raft;
 
 import static dev.lockstep.node.NodeAssertions.checkAtMost;
+import static dev.lockstep.node.NodeAssertions.checkBelow;
 import static dev.lockstep.raft.RaftMessage.NOBODY;
 import static dev.lockstep.raft.RaftMessage.NO_INDEX;
 
@@ -28,6 +29,9 @@ final class FollowerReads {
     private long lastRequestId;
     private boolean isRequestInFlight;
 
+    /** The id in the latest request that was sent. Only assertions read it. */
+    private long sentRequestId = -1;
+
     FollowerReads(Server server, Reads reads) {
         this.server = server;
         this.reads = reads;
@@ -45,7 +49,7 @@ final class FollowerReads {
             lastRequestId = context.draw(RaftPurpose.FIRST_QUESTION) >>> 1;
         }
         follower = role;
-        waiting.add(new AwaitingIndex(client, request, lastRequestId + 1));
+        waiting.add(new AwaitingIndex(client, request, lastRequestId + 1, sentRequestId));
     }
 
     /** Assigns the leader's read index to all reads that arrived before the request was sent. */
@@ -61,6 +65,8 @@ final class FollowerReads {
             if (response.index() == NO_INDEX) {
                 reads.reject(context, read.client);
             } else {
+                checkBelow(
+                        read.sentBefore, response.question(), "a read index is requested after the read has arrived");
                 ready.add(new AwaitingApply(read.client, read.request, response.index()));
             }
             read = waiting.peek();
@@ -94,6 +100,7 @@ final class FollowerReads {
             isRequestInFlight = true;
             lastRequestId++;
             context.send(follower.leader, new ReadIndexRequest(server.term(), lastRequestId));
+            sentRequestId = lastRequestId;
             context.setTimer(
                     RaftTimer.READ_INDEX, server.options.heartbeatInterval().toNanos());
         }
@@ -107,7 +114,7 @@ final class FollowerReads {
     }
 
     /** A read that is waiting for its read index. */
-    private record AwaitingIndex(int client, ReadRequest request, long requestId) {}
+    private record AwaitingIndex(int client, ReadRequest request, long requestId, long sentBefore) {}
 
     /** A read that is waiting for its read index to be applied. */
     private record AwaitingApply(int client, ReadRequest request, long readIndex) {}

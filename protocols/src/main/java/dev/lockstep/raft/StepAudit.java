@@ -48,10 +48,14 @@ final class StepAudit extends ForwardingContext {
     private final boolean mayCampaign;
     private long digest;
 
+    /** The last index of a log that has the entry at which an arriving snapshot ends; otherwise 0. */
+    private long retainedIndex;
+
     // The effects of the step.
     private int timersSet;
     private int votersAsked;
     private boolean isGranted;
+    private boolean hasRejected;
     private boolean needsForce;
     private @Nullable TermAndVote forced;
 
@@ -98,6 +102,13 @@ final class StepAudit extends ForwardingContext {
         }
         StepAudit audit = new StepAudit(context, server, from, message);
         audit.digest = audit.isStale() ? audit.digest() : 0;
+        RaftLog log = server.log;
+        if (message instanceof InstallSnapshot chunk
+                && chunk.lastIndex() >= log.baseIndex()
+                && chunk.lastIndex() <= log.lastIndex()
+                && log.termAt(chunk.lastIndex()) == chunk.lastTerm()) {
+            audit.retainedIndex = log.lastIndex();
+        }
         return audit;
     }
 
@@ -107,6 +118,7 @@ final class StepAudit extends ForwardingContext {
             audit.checkDurability();
             audit.checkTimers();
             audit.checkRole();
+            audit.checkMessageRules();
         }
     }
 
@@ -130,6 +142,7 @@ final class StepAudit extends ForwardingContext {
             checkNot(
                     message instanceof Appended || (message instanceof Rejected reply && reply.round() != NO_ROUND),
                     "a message of an earlier term is not acknowledged");
+            hasRejected |= to == from && message instanceof Rejected reply && reply.term() == term;
         }
         host().send(to, message);
     }
@@ -203,6 +216,17 @@ final class StepAudit extends ForwardingContext {
             }
             checkEqual(votersAsked, others, "a candidate asks every other voter");
         }
+    }
+
+    /** A later message usually makes up for a breach of these rules (Figures 2 and 13). */
+    private void checkMessageRules() {
+        if (cause instanceof ServerMessage message) {
+            checkAtMost(message.term(), server.term(), "a request or response of a later term makes a server enter it");
+        }
+        if (isStale() && (cause instanceof AppendEntries || cause instanceof InstallSnapshot)) {
+            check(hasRejected, "a deposed leader is sent the current term");
+        }
+        checkAtMost(retainedIndex, server.log.lastIndex(), "a snapshot removes no entry that follows it");
     }
 
     /** Returns whether the cause is a message of an earlier term. A pre-vote counts for the term that it names. */

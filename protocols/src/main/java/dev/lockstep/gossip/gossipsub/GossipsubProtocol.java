@@ -19,6 +19,7 @@ import dev.lockstep.gossip.broadcast.ReachesNeighbours;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
+import dev.lockstep.protocol.BoundedTraffic;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.FlowControlled;
 import dev.lockstep.protocol.KeyedDraw;
@@ -42,7 +43,8 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /** Gossipsub: every client write is published to one topic, to which all replicas subscribe. */
-public final class GossipsubProtocol implements Protocol<GossipsubOptions>, FlowControlled, SizedProtocol, SlowStart {
+public final class GossipsubProtocol
+        implements Protocol<GossipsubOptions>, FlowControlled, BoundedTraffic, SizedProtocol, SlowStart {
 
     /** After the last dial, one heartbeat grafts, another replaces the refused peers, and a third allows for slow links. */
     private static final int FORMING_HEARTBEATS = 3;
