@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 
 /**
  * Generates fault plans as excerpts of the plans of exploration's long runs. The faults of an excerpt are consecutive,
- * so bursts stay together.
+ * so those that overlap stay together.
  *
  * @param faults the maximum number of faults in a plan
  * @param healBy the time by which all faults have ended

@@ -2,6 +2,7 @@ package dev.lockstep.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.explore.generate.FaultPhase;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.NodeFault;
 import dev.lockstep.fault.NodeTarget;
@@ -11,7 +12,6 @@ import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.scenario.checks.CalmRepeat;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -85,7 +85,7 @@ class StrategyTest {
         for (long seed : SampleSize.seeds(100)) {
             Scenario drawn =
                     StrategyName.SWARM.on(StartingPoint.of(protocol), Pins.NONE).scenario(seed);
-            Duration healAt = Objects.requireNonNull(drawn.randomFaults()).healAt();
+            Duration healAt = FaultPhase.end(drawn.faults()).orElseThrow();
             assertThat(drawn.faults().faults()).allSatisfy(fault -> {
                 Duration window = fault.window();
                 if (fault instanceof Fault.Heal) {

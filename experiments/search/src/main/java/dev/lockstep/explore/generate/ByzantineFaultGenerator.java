@@ -2,7 +2,6 @@ package dev.lockstep.explore.generate;
 
 import dev.lockstep.byzantine.Behaviours;
 import dev.lockstep.byzantine.StructuralMutation;
-import dev.lockstep.fault.ByzantineIntensity;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.LinkFault;
 import dev.lockstep.fault.NodeFault;
@@ -17,7 +16,7 @@ import java.util.stream.IntStream;
 
 /**
  * Generates Byzantine faults. In most runs that have them, as many replicas as the protocol tolerates are Byzantine from start to end,
- * with structural mutation, equivocation or a mixture of the protocol's behaviours. In the others, single behaviours are active in a few windows.
+ * with structural mutation, equivocation or a mixture of the protocol's behaviours. In the others, {@link RateGenerator} lets one behaviour recur.
  */
 final class ByzantineFaultGenerator {
 
@@ -88,19 +87,6 @@ final class ByzantineFaultGenerator {
         return deployment.behaviours().stream()
                 .filter(behaviour -> !behaviour.isForClients() && !(behaviour instanceof StructuralMutation))
                 .count();
-    }
-
-    /** Returns the intensity of intermittent Byzantine faults, which the run generates from its seed. */
-    ByzantineIntensity intermittent(boolean honestClients) {
-        if (!hasByzantineFaults()) {
-            return ByzantineIntensity.NONE;
-        }
-        boolean hasByzantineClients =
-                !honestClients && deployment.cluster().clients() > 0 && draw.happens("lying clients", 0.3);
-        return new ByzantineIntensity(
-                0,
-                isPermanent() ? 0 : 1 + (int) draw.below("lies", 5),
-                hasByzantineClients ? 1 + (int) draw.below("lies of clients", 2) : 0);
     }
 
     private boolean hasByzantineFaults() {

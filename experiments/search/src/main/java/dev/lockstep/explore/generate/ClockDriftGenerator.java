@@ -26,11 +26,15 @@ final class ClockDriftGenerator {
 
     private ClockDriftGenerator() {}
 
+    /** Returns the parts per million by which one clock may be fast while another is as slow. */
+    static double maxDrift(double tolerated) {
+        return Math.min(MAX_REVERSIBLE_DRIFT, ClockDrift.maxPartsPerMillion(tolerated, 1));
+    }
+
     /** Returns clock faults for an interval. No other fault may add drift during that interval. */
     static List<Fault> between(
             KeyedDraw draw, Deployment<?> deployment, double tolerated, Duration from, Duration until) {
-        double maxDrift = Math.min(MAX_REVERSIBLE_DRIFT, ClockDrift.maxPartsPerMillion(tolerated, 1));
-        double drift = draw.happens("fast", 0.7) ? maxDrift : -maxDrift;
+        double drift = maxDrift(tolerated) * (draw.happens("fast", 0.7) ? 1 : -1);
         List<Fault> faults = new ArrayList<>();
         for (int node = 0; node < deployment.cluster().replicas(); node++) {
             faults.add(new NodeFault.Clock(NodeTarget.node(node), from, until.minus(from), Duration.ZERO, drift));

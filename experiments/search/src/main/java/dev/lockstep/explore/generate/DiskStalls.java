@@ -65,7 +65,7 @@ public final class DiskStalls {
         return Optional.of(slow);
     }
 
-    boolean overlaps(NodeTarget node, Duration at, Duration lasts) {
+    private boolean overlaps(NodeTarget node, Duration at, Duration lasts) {
         Duration end = at.plus(lasts);
         return slowdowns.stream()
                 // a role may resolve to any node

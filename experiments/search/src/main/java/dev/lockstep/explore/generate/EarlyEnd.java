@@ -86,8 +86,11 @@ public final class EarlyEnd implements Observer {
     }
 
     static boolean maySkipDeadlines(Scenario scenario, long seed) {
-        return Math.floorMod(seed, FULL_LENGTH_EVERY) != 1
-                && !needsWholeRun(scenario)
+        return Math.floorMod(seed, FULL_LENGTH_EVERY) != 1 && maySkipDeadlines(scenario);
+    }
+
+    static boolean maySkipDeadlines(Scenario scenario) {
+        return !needsWholeRun(scenario)
                 && scenario.deployment().capabilities().mayEndEarly()
                 && Deployment.ofOneGroup(scenario).reportsPendingConvergence();
     }

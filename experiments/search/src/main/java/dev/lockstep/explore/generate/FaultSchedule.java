@@ -7,7 +7,6 @@ import dev.lockstep.fault.LinkFault;
 import dev.lockstep.fault.NodeFault;
 import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.host.DiskFate;
-import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.FixedOverlay;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.scenario.Deployment;
@@ -38,16 +37,7 @@ record FaultSchedule(
     static final FaultSchedule NONE = new FaultSchedule(FaultPlan.NONE, null, List.of(), null);
 
     private static final double HALF = 0.5;
-    /** The fraction of runs in which repeated leader isolation replaces the other faults, if the protocol has roles. */
-    private static final double FAILOVERS = 0.2;
-
-    private static final double CLIENT_CRASHES = 0.3;
-    private static final int MAX_CLIENT_CRASHES = 12;
     private static final double BROKEN_LINK = 0.2;
-    private static final double SUSTAINED_DRIFT = 0.3;
-    /** The probability of sustained drift if the protocol's guarantees depend on clocks. */
-    private static final double SUSTAINED_DRIFT_IF_TRUSTED = 0.7;
-
     /** Returns a schedule whose only faults are link priorities. */
     static FaultSchedule ofPriorities(KeyedDraw draw, Scenario cluster, Duration from, Duration healAt) {
         FocusGroup focus = FocusGroup.of(draw, cluster);
@@ -60,66 +50,33 @@ record FaultSchedule(
                 administration(draw, deployment, from, healAt)));
     }
 
-    /**
-     * Returns a mixture of independent faults, bursts and sustained clock drift, or else a series of leader failovers.
-     * They are those of one group, which the caller {@linkplain FocusGroup#place(FaultSchedule) places} in the cluster.
-     *
-     * @param honestClients whether to rule out Byzantine clients
-     */
-    static FaultSchedule ofFaults(
-            long seed, KeyedDraw draw, FaultCatalog catalog, Duration from, FaultTiming times, boolean honestClients) {
-        FaultSchedule schedule = ofOtherFaults(seed, draw, catalog, from, times, honestClients);
-        return catalog.hasThreads() && draw.happens("slow threads", HALF)
-                ? schedule.with(SlowThreadGenerator.onAllReplicas(
-                        draw,
-                        catalog.deployment().cluster(),
-                        times,
-                        from,
-                        times.healAt().minus(from)))
-                : schedule;
+    /** Adds an intensity that generates no faults, so that a pin of one of its fields applies to the fault-injection phase. */
+    FaultSchedule withIdleIntensity(Duration from, Duration healAt) {
+        return new FaultSchedule(faults, idleIntensity(from, healAt), actions, randomActions);
     }
 
-    private static FaultSchedule ofOtherFaults(
-            long seed, KeyedDraw draw, FaultCatalog catalog, Duration from, FaultTiming times, boolean honestClients) {
-        Deployment<?> deployment = catalog.deployment();
-        Duration healAt = times.healAt();
-        RandomAdministration administration = administration(draw, deployment, from, healAt);
-        boolean hasSustainedDrift =
-                draw.happens("clocks apart", catalog.trustsClocks() ? SUSTAINED_DRIFT_IF_TRUSTED : SUSTAINED_DRIFT);
-        FaultIntensity random = new FaultIntensityGenerator(draw, deployment, times, honestClients)
-                .between(from, healAt, hasSustainedDrift ? 0 : catalog.toleratedDrift());
-
-        if (!deployment.roles().names().isEmpty() && draw.happens("successions", FAILOVERS)) {
-            return new FailoverGenerator(seed, catalog, times)
-                    .from(from, administration != null)
-                    .with(new ByzantineFaultGenerator(draw, deployment).permanent(from));
-        }
-        boolean hasSlowDisks = random.slows() == 0 && draw.happens("slow disks", 0.2);
-        FaultBurstGenerator bursts = new FaultBurstGenerator(seed, catalog, times, hasSlowDisks || random.slows() > 0);
-        bursts.generateFrom(from, administration != null);
-        List<Fault> faults = new ArrayList<>();
-        if (hasSustainedDrift) {
-            faults.addAll(ClockDriftGenerator.between(draw, deployment, catalog.toleratedDrift(), from, healAt));
-        }
-        if (hasSlowDisks) {
-            faults.addAll(SlowDisks.throughout(draw, deployment.cluster(), times, from));
-        }
-        faults.addAll(new ByzantineFaultGenerator(draw, deployment).permanent(from));
-        faults.addAll(bursts.faults());
-        faults.addAll(new MachineFaultGenerator(draw, catalog, times, from).inAdditionTo(faults, random));
-        // a client that requests an administrative action must survive to see its outcome
-        if (administration == null) {
-            faults.addAll(clientCrashes(draw, catalog, from, times));
-        }
-        faults.addAll(permanentCrashes(draw, catalog, healAt));
-        faults.addAll(brokenLink(draw, deployment, from, healAt));
-        return new FaultSchedule(new FaultPlan(faults), random, bursts.actions(), administration);
-    }
-
-    private FaultSchedule with(List<Fault> first) {
-        List<Fault> all = new ArrayList<>(first);
-        all.addAll(faults.faults());
-        return new FaultSchedule(new FaultPlan(all), randomFaults, actions, randomActions);
+    private static FaultIntensity idleIntensity(Duration from, Duration healAt) {
+        FaultIntensity defaults = FaultIntensity.defaults();
+        return new FaultIntensity(
+                from,
+                healAt,
+                defaults.lasts(),
+                0,
+                1,
+                0,
+                defaults.disks(),
+                0,
+                0,
+                defaults.maxSlowFactor(),
+                0,
+                defaults.maxClockStep(),
+                0,
+                0,
+                0,
+                defaults.maxLoss(),
+                defaults.maxDelay(),
+                0,
+                defaults.byzantine());
     }
 
     ScenarioBuilder addTo(ScenarioBuilder scenario) {
@@ -128,27 +85,6 @@ record FaultSchedule(
                 .churn(null)
                 .administration(actions)
                 .randomAdministration(randomActions);
-    }
-
-    private static List<Fault> clientCrashes(KeyedDraw all, FaultCatalog catalog, Duration from, FaultTiming times) {
-        Deployment<?> deployment = catalog.deployment();
-        Cluster cluster = deployment.cluster();
-        if (cluster.clients() == 0
-                || !deployment.protocol().survivesClientCrashes()
-                || !all.happens("client crashes", CLIENT_CRASHES)) {
-            return List.of();
-        }
-        List<Fault> crashes = new ArrayList<>();
-        long count = 1 + all.below("client crash count", MAX_CLIENT_CRASHES);
-        for (int i = 0; i < count; i++) {
-            KeyedDraw draw = new KeyedDraw(all.bits("client crash"), "explore", "client crash", i);
-            NodeTarget client = NodeTarget.node(cluster.replicas() + (int) draw.below("client", cluster.clients()));
-            Duration at = times.anyTimeFrom(draw, from);
-            Duration down = times.capped(at, times.brief(draw, "down"));
-            crashes.add(catalog.crashOrKill(
-                    draw, "client", client, at, down, draw.oneOf("disk", DiskStalls.SURVIVABLE_FATES)));
-        }
-        return crashes;
     }
 
     /** Returns whether the remaining nodes meet all guarantees, however many stay down. */
@@ -209,36 +145,14 @@ record FaultSchedule(
         return draw.happens("administration", HALF);
     }
 
-    private static @Nullable RandomAdministration administration(
-            KeyedDraw draw, Deployment<?> deployment, Duration from, Duration until) {
-        boolean isWanted =
-                deployment.cluster().clients() > 0 && deployment.survivesRandomActions() && isAdministered(draw);
-        return isWanted ? new RandomAdministration(from, until, 1 + (int) draw.below("actions", 20)) : null;
+    static boolean isAdministered(KeyedDraw draw, Deployment<?> deployment) {
+        return deployment.cluster().clients() > 0 && deployment.survivesRandomActions() && isAdministered(draw);
     }
 
-    /**
-     * Generates disks that are slow throughout the fault-injection phase. This widens the window between sending a
-     * message and persisting the related state, which otherwise lasts a fraction of a millisecond.
-     */
-    private static final class SlowDisks {
-
-        private static final double HALF = 0.5;
-
-        private SlowDisks() {}
-
-        /** Returns stalls for the disks of all or some replicas. No other fault may slow them down during the phase. */
-        static List<Fault> throughout(KeyedDraw draw, Cluster cluster, FaultTiming times, Duration from) {
-            DiskStalls disks = new DiskStalls(times);
-            Duration write = times.stalledWrite(draw, "slow write");
-            boolean affectsAll = draw.happens("all disks", HALF);
-            List<Fault> slow = new ArrayList<>();
-            for (int node = 0; node < cluster.replicas(); node++) {
-                if (affectsAll || draw.happens("disk " + node, HALF)) {
-                    disks.stall(NodeTarget.node(node), from, times.healAt().minus(from), write)
-                            .ifPresent(slow::add);
-                }
-            }
-            return slow;
-        }
+    private static @Nullable RandomAdministration administration(
+            KeyedDraw draw, Deployment<?> deployment, Duration from, Duration until) {
+        return isAdministered(draw, deployment)
+                ? new RandomAdministration(from, until, 1 + (int) draw.below("actions", 20))
+                : null;
     }
 }

@@ -19,6 +19,11 @@ public record FaultTiming(
 
     private static final double HALF = 0.5;
 
+    /** The limit on the duration of one slowed step, because healing does not speed up a step in progress. */
+    private static final double LONGEST_STEP_NANOS = 1.2e9;
+
+    private static final double MAX_SLOWDOWN = 10_000;
+
     /** Returns the timing for a cluster whose faults heal at the given time. */
     public static FaultTiming of(Scenario cluster, Environment environment, Duration healAt) {
         return new FaultTiming(
@@ -31,6 +36,12 @@ public record FaultTiming(
 
     FaultTiming healingAt(Duration time) {
         return new FaultTiming(scale, delayScale, time, syncNanos, messageNanos);
+    }
+
+    /** Returns the largest factor by which a node may be slowed down. */
+    double maxSlowdown(int replicas) {
+        double stepNanos = Math.max(syncNanos, messageNanos * replicas);
+        return Math.max(2, Math.min(MAX_SLOWDOWN, Math.floor(LONGEST_STEP_NANOS / stepNanos)));
     }
 
     /** Returns a uniformly distributed time between {@code from} and the healing. */

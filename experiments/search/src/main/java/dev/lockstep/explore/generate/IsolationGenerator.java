@@ -67,7 +67,7 @@ final class IsolationGenerator {
     }
 
     /** Returns a partition that separates a replica and the first {@code kept} clients from all other nodes. */
-    List<Fault> confineClients(int clientCount, Duration at, Duration lasts, NodeTarget replica) {
+    private List<Fault> confineClients(int clientCount, Duration at, Duration lasts, NodeTarget replica) {
         int first = cluster.replicas();
         int clients = cluster.clients();
         if (clientCount == 0) {

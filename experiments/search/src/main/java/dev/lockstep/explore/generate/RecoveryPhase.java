@@ -50,7 +50,7 @@ final class RecoveryPhase {
     private final FaultModel model;
     private final FaultTiming times;
     private final Ending ending;
-    private final boolean mayEndEarly;
+    private boolean mayEndEarly;
     private final WorkloadGenerator loads;
     private final List<Fault> faults;
 
@@ -113,6 +113,12 @@ final class RecoveryPhase {
             addHeal(lastEffect);
         }
         this.healed = lastEffect;
+    }
+
+    /** Leaves it to other runs to outlast their deadlines, which grow with the fault-injection phase. Returns this phase. */
+    RecoveryPhase shortest() {
+        mayEndEarly = EarlyEnd.maySkipDeadlines(model.scenario());
+        return this;
     }
 
     /** Applies the scenario's {@code faultModel}. The restarts that an upgrade has appended take precedence. */

@@ -2,6 +2,8 @@ package dev.lockstep.explore.generate;
 
 import dev.lockstep.data.ByteSize;
 import dev.lockstep.data.Comparators;
+import dev.lockstep.data.DurationDistribution;
+import dev.lockstep.data.RecordCopy;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.protocol.OperationKind;
 import dev.lockstep.scenario.Scenario;
@@ -151,6 +153,25 @@ final class WorkloadGenerator {
         return new ClosedLoop(outstanding, Comparators.max(think, affordable), start, stop, mix(3, 0.5, 20));
     }
 
+    /**
+     * Returns a closed loop with enough requests to continue while some are stuck, until the healing, and then a light load
+     * until {@code stop}.
+     */
+    List<Workload> dense(Duration start, Duration stop) {
+        int clients = Math.max(1, cluster.clients());
+        int outstanding = Math.max(1, draw.oneOf("requests", List.of(2, 8, 24)) * cluster.groups() / clients);
+        // an operation takes several times as many messages if replicas may be Byzantine
+        double groups = cluster.groups() / (cluster.deployment().survivedByzantine() > 0 ? 3.0 : 1);
+        double perTimeout = groups * draw.oneOf("operations per timeout", List.of(2, 5, 12, 30));
+        double rate = Math.min(1e9 * perTimeout / times.scale().shortest().toNanos(), maxRate(times.healAt()));
+        Duration think = Duration.ofMillis(1 + (long) (1_000 * outstanding * clients / rate));
+        ClosedLoop load = RecordCopy.with(
+                new ClosedLoop(outstanding, think, start, times.healAt(), operations()),
+                "thinkTime",
+                DurationDistribution.exponential(think));
+        return stop.compareTo(times.healAt()) > 0 ? List.of(load, sustained(times.healAt(), stop)) : List.of(load);
+    }
+
     private double perSecond(int perTimeout) {
         return 1e9 * perTimeout * cluster.groups() / times.scale().longest().toNanos();
     }
@@ -210,18 +231,19 @@ final class WorkloadGenerator {
                 .toList());
     }
 
-    /** Returns a steady rate or, rarely, a varying rate with the given peak. */
+    /** Returns a steady rate, or a varying rate with the given peak. */
     private Rate shape(double peak) {
         double low = rounded(peak / 10);
         Duration timeout = times.scale().longest();
         Duration half = times.healAt().dividedBy(2);
-        return draw.mostly(
-                "shape",
-                Rate.steady(peak),
-                List.of(
-                        new Rate.Ramp(low, peak, half),
-                        new Rate.Spike(low, peak, timeout, half),
-                        new Rate.Burst(low, peak, timeout.multipliedBy(3), timeout)));
+        return draw.withRarity(0.4)
+                .mostly(
+                        "shape",
+                        Rate.steady(peak),
+                        List.of(
+                                new Rate.Ramp(low, peak, half),
+                                new Rate.Spike(low, peak, timeout, half),
+                                new Rate.Burst(low, peak, timeout.multipliedBy(3), timeout)));
     }
 
     private double maxRate(Duration stop) {

@@ -6,8 +6,9 @@ public enum RunFamily {
     ENUMERATED(0.5),
     /** Short runs with sampled steps. */
     SHORT(1),
-    /** Swarm runs, most with triggers. */
+    /** Runs whose faults follow a few rates, and so overlap. */
     LONG(2),
+
     /** Variants of the runs that reached something new. */
     MUTATED(1),
 

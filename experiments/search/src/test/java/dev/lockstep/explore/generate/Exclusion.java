@@ -90,12 +90,7 @@ record Exclusion(List<String> protocols, List<String> items, String reason) {
                     "overrides.live"),
             of(
                     ANY,
-                    "generated only in short runs",
-                    "faults.byzantine.behaviour=forged-values",
-                    "faults.degrade.bandwidth"),
-            of(
-                    ANY,
-                    "generated only in the short runs of SWIM, which has both transports",
+                    "generated only for SWIM, which has both transports",
                     "faults.partition.transport",
                     "faults.isolate.transport",
                     "faults.oneWay.transport",
@@ -106,7 +101,6 @@ record Exclusion(List<String> protocols, List<String> items, String reason) {
                     "faults.dropMessages.transport",
                     "faults.delayMessages.transport"),
             of(ANY, "generated only for nodes that have threads", "faults.slowThreads"),
-            of(ANY, "generated only in short runs and in those with equivocation", "faults.roundPartitions"),
             of(ANY, "generated only for protocols that use sockets", "faults.kill", "faults.resetConnection"),
             of(ANY, "only the protocol knows the names of its cells", "faults.corruptDisk.cell"),
             of(

@@ -2,6 +2,7 @@ package dev.lockstep.explore.generate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.ImmutableSortedMap;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.fault.FaultType;
@@ -25,8 +26,7 @@ class FaultCatalogTest {
     private static final FaultTiming TIMES = FaultTiming.of(RAFT, new Environment(RAFT), Duration.ofSeconds(10));
 
     enum Generator {
-        BURSTS,
-        FAILOVERS,
+        RATES,
         REACTIONS,
         PERMANENT
     }
@@ -68,14 +68,9 @@ class FaultCatalogTest {
     private static List<Fault> faults(Generator generator, FaultCatalog catalog, long seed) {
         KeyedDraw draw = new KeyedDraw(seed, "test", "faults", 0);
         return switch (generator) {
-            case BURSTS -> {
-                FaultBurstGenerator bursts = new FaultBurstGenerator(seed, catalog, TIMES, false);
-                bursts.generateFrom(FROM, false);
-                yield bursts.faults();
-            }
-            case FAILOVERS ->
-                new FailoverGenerator(seed, catalog, TIMES)
-                        .from(FROM, false)
+            case RATES ->
+                new RateGenerator(draw, catalog, TIMES, FROM, ImmutableSortedMap.of())
+                        .generate(true)
                         .faults()
                         .faults();
             case REACTIONS -> {

@@ -9,7 +9,6 @@ import dev.lockstep.explore.Strategy;
 import dev.lockstep.explore.StrategyName;
 import dev.lockstep.explore.guided.GuidedFaults;
 import dev.lockstep.fault.Fault;
-import dev.lockstep.fault.FaultGenerator;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.fault.FaultType;
 import dev.lockstep.fault.NodeFault;
@@ -27,7 +26,6 @@ import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
 import org.junit.jupiter.api.Tag;
@@ -40,7 +38,6 @@ class GeneratesEverythingTest {
 
     private static final int OPTION_SAMPLES = 300;
     private static final int SCENARIO_SAMPLES = 300;
-    private static final int PLANS_PER_SCENARIO = 5;
 
     /** Scenario fields that have no effect on nodes, or that are examined only after they have been resolved. */
     private static final Set<String> OTHER_FIELDS = Set.of(
@@ -127,22 +124,9 @@ class GeneratesEverythingTest {
     }
 
     private static void addFaults(ValueCensus census, Set<FaultType> types, Scenario scenario, long seed) {
-        Deployment<?> deployment = scenario.deployment();
         Behaviours behaviours =
                 new Behaviours(Protocols.named(scenario.protocol()).behaviours());
         List<Fault> faults = new ArrayList<>(scenario.faults().faults());
-        FaultGenerator generator = new FaultGenerator(
-                Objects.requireNonNull(scenario.randomFaults()),
-                scenario.cluster(),
-                1,
-                deployment.roles().names(),
-                behaviours,
-                deployment.survivedByzantine());
-        for (int i = 0; i < PLANS_PER_SCENARIO; i++) {
-            generator.generate(seed * PLANS_PER_SCENARIO + i).faults().stream()
-                    .filter(i == 0 ? fault -> true : NodeFault.Byzantine.class::isInstance)
-                    .forEach(faults::add);
-        }
         faults.addAll(GuidedFaults.sample(scenario, new FaultPlan(faults), seed));
         for (Fault fault : faults) {
             census.add("faults", Fault.class, fault);

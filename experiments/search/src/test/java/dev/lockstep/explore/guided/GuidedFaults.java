@@ -26,13 +26,8 @@ public final class GuidedFaults {
         for (TriggerPoint point : TriggerPoint.values()) {
             counts.put(new StepType(point, "Of" + point), 100);
         }
-        FaultPhase phase = FaultPhase.of(
-                        scenario.toBuilder()
-                                .faults(new FaultPlan(List.of(
-                                        new Fault.Heal(scenario.randomFaults().healAt()))))
-                                .unvalidated(),
-                        FaultCatalog.Factory.WITHOUT_SOCKETS)
-                .orElseThrow();
+        FaultPhase phase =
+                FaultPhase.of(scenario, FaultCatalog.Factory.WITHOUT_SOCKETS).orElseThrow();
         return new TriggerGenerator(phase, counts, new DiskStalls(phase.times(), plan))
                 .from(new KeyedDraw(seed, "test", "triggers", 0), Duration.ZERO);
     }

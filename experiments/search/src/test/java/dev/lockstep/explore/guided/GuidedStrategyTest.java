@@ -287,8 +287,8 @@ class GuidedStrategyTest {
     }
 
     @Test
-    void longRunsOfPlainNodesRankBelowShortOnes() {
-        assertThat(priorities(BASE)).containsEntry(RunFamily.SHORT, 1.0).containsEntry(RunFamily.LONG, 0.5);
+    void longRunsOfPlainNodesRankAboveShortOnes() {
+        assertThat(priorities(BASE)).containsEntry(RunFamily.SHORT, 1.0).containsEntry(RunFamily.LONG, 4.0);
     }
 
     private static Map<RunFamily, Double> priorities(Scenario base) {
