@@ -2,7 +2,7 @@ package dev.lockstep.curves;
 
 import java.util.stream.LongStream;
 
-/** Why a flag is accepted. All but the last two are properties of a protocol, or of the metric that a user chose. */
+/** Why a flag is accepted. All but the last are properties of a protocol, or of the metric that a user chose. */
 enum Cause {
     /** The latency of some kind of request crosses the deadline, so all such requests are late at once. */
     DEADLINE,
@@ -12,6 +12,9 @@ enum Cause {
     IDLE_CLIENTS,
     /** The first request after a crash starts PBFT's timers, so that one misses the deadline at any rate. */
     FIRST_REQUEST,
+    /** PBFT's window of batches is full. A request then waits for a free slot, for longer if the batches in flight have bunched up. */
+    BATCH_WINDOW,
+
     /** The default load falls as the cluster grows. */
     DEFAULT_LOAD,
     /** More replicas of a gossip store share the same clients. */
@@ -35,8 +38,6 @@ enum Cause {
     /** A rumor arrives after the next synchronous cycle has begun, so each hop takes one more. */
     MISSED_CYCLE,
 
-    /** An artifact of short runs: with a constant delay, a closed loop's responses come in rounds, and a window has a whole number. */
-    WHOLE_ROUNDS,
     /** The confirming seeds agree by chance, as a test at 1 % allows. The means of sixty others do not have the shape. */
     CHANCE {
         @Override

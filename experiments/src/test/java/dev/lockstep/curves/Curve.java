@@ -42,7 +42,7 @@ record Curve(Setup setup, Parameter parameter) {
         ScenarioBuilder builder = Scenario.fromYaml("{name: curve, " + setup.system() + "}").toBuilder()
                 .set("checks.invariants", false)
                 .set("checks.linearizability", false)
-                .duration(Parameter.seconds(setup.startSeconds() + seconds));
+                .duration(Parameter.seconds(setup.startSeconds() + seconds + parameter.extraSeconds() * x));
         Stream.concat(setup.assignments().stream(), parameter.context().stream())
                 .map(assignment -> assignment.split("=", 2))
                 .forEach(sides -> builder.set(sides[0].replace("LOOP", loop), sides[1]));

@@ -9,6 +9,7 @@ import java.util.stream.IntStream;
  * A field of a scenario, and the range over which it is swept.
  *
  * @param context the assignments without which the field would have no effect
+ * @param extraSeconds the time that is added to a run, for each unit of the value
  */
 record Parameter(
         String name,
@@ -18,7 +19,8 @@ record Parameter(
         double to,
         Worse worse,
         boolean isInteger,
-        List<String> context) {
+        List<String> context,
+        double extraSeconds) {
 
     private static final double GRID_RATIO = 1.25;
 
@@ -30,7 +32,7 @@ record Parameter(
     }
 
     static Parameter of(String name, String path, DoubleFunction<Object> value, double from, double to, Worse worse) {
-        return new Parameter(name, path, value, from, to, worse, false, List.of());
+        return new Parameter(name, path, value, from, to, worse, false, List.of(), 0);
     }
 
     static Parameter millis(String path, double from, double to, Worse worse) {
@@ -42,7 +44,7 @@ record Parameter(
     }
 
     static Parameter integer(String path, int from, int to, Worse worse) {
-        return new Parameter(lastName(path), path, x -> (int) x, from, to, worse, true, List.of());
+        return new Parameter(lastName(path), path, x -> (int) x, from, to, worse, true, List.of(), 0);
     }
 
     static Parameter roundTrip(double toMillis) {
@@ -67,15 +69,23 @@ record Parameter(
     }
 
     Parameter with(String... assignments) {
-        return new Parameter(name, path, value, from, to, worse, isInteger, List.of(assignments));
+        return new Parameter(name, path, value, from, to, worse, isInteger, List.of(assignments), extraSeconds);
     }
 
     Parameter named(String other) {
-        return new Parameter(other, path, value, from, to, worse, isInteger, context);
+        return new Parameter(other, path, value, from, to, worse, isInteger, context, extraSeconds);
+    }
+
+    /**
+     * Adds 40 round trips to each run of this round trip in milliseconds. A shorter run of a steady load would measure slow start, and in
+     * a closed loop a small whole number of rounds.
+     */
+    Parameter pastSlowStart() {
+        return new Parameter(name, path, value, from, to, worse, isInteger, context, 40 / 1e3);
     }
 
     Parameter between(double low, double high) {
-        return new Parameter(name, path, value, low, high, worse, isInteger, context);
+        return new Parameter(name, path, value, low, high, worse, isInteger, context, extraSeconds);
     }
 
     double round(double x) {

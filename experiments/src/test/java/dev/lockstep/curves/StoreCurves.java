@@ -31,6 +31,7 @@ import java.util.stream.Stream;
 /** The curves of the key-value stores: Raft, PBFT, gossip and the etcd preset. */
 final class StoreCurves {
     private static final Parameter ROUND_TRIP = Parameter.roundTrip(600);
+    private static final Parameter STEADY_ROUND_TRIP = ROUND_TRIP.pastSlowStart();
     private static final Parameter NODES = integer("nodes", 4, 25, HIGH);
     private static final Parameter LOSS = number("network.loss", 0.002, 0.1, HIGH);
     private static final Parameter MEGABITS = Parameter.megabits(5, 2_000);
@@ -51,7 +52,7 @@ final class StoreCurves {
     private static final Parameter OUTSTANDING = integer("LOOP.outstanding", 1, 40, NEITHER);
 
     private static final List<Parameter> ENVIRONMENT = List.of(
-            ROUND_TRIP,
+            STEADY_ROUND_TRIP,
             JITTER,
             LOSS.with(WAN),
             LOSS.named("datagramLoss").with(WAN, DATAGRAMS),
@@ -107,12 +108,12 @@ final class StoreCurves {
         Setup regions = steady("regions", 100, 10).with(REGIONS);
         Setup pause = open(system.openLoop("pause", 100, 8)).with(fault("pause", victim() + ", lasts: 500ms"));
         return Stream.of(
-                        byDefault.against(ROUND_TRIP, integer("nodes", 4, maxNodes, HIGH)),
+                        byDefault.against(STEADY_ROUND_TRIP, integer("nodes", 4, maxNodes, HIGH)),
                         light().against(ENVIRONMENT),
                         light().against(options),
                         light().against(RATE.with(WAN), integer("clients", 1, 300, NEITHER)),
-                        closed().against(ROUND_TRIP, MEGABITS, NODES, FSYNC, VARYING_FSYNC, APPLY, SEND),
-                        writes().against(ROUND_TRIP, MEGABITS),
+                        closed().against(STEADY_ROUND_TRIP, MEGABITS, NODES, FSYNC, VARYING_FSYNC, APPLY, SEND),
+                        writes().against(STEADY_ROUND_TRIP, MEGABITS),
                         saturated().against(ENVIRONMENT),
                         saturated().against(options),
                         saturated().against(VARYING_FSYNC, integer("clients", 1, 30, NEITHER), OUTSTANDING),
@@ -126,15 +127,16 @@ final class StoreCurves {
 
     private Stream<Curve> ofPreset() {
         Parameter rtt = millis("rtt", 1, 600, HIGH);
+        Parameter steadyRtt = rtt.pastSlowStart();
         Parameter nodes = integer("nodes", 3, 11, HIGH);
         Parameter heartbeat = integer("settings.heartbeat-interval", 10, 200, NEITHER);
         Parameter election = integer("settings.election-timeout", 500, 2_500, NEITHER);
         return Stream.of(
-                        light().against(rtt, LOSS.with("rtt=20ms"), MEGABITS, APPLY, FSYNC, VALUE_SIZE, nodes),
+                        light().against(steadyRtt, LOSS.with("rtt=20ms"), MEGABITS, APPLY, FSYNC, VALUE_SIZE, nodes),
                         light().against(RATE.with("rtt=20ms"), heartbeat.with("rtt=20ms")),
-                        closed().against(rtt, MEGABITS, VARYING_FSYNC),
-                        writes().against(rtt, MEGABITS),
-                        saturated().against(rtt, APPLY, VARYING_FSYNC, VALUE_SIZE, nodes, OUTSTANDING),
+                        closed().against(steadyRtt, MEGABITS, VARYING_FSYNC),
+                        writes().against(steadyRtt, MEGABITS),
+                        saturated().against(steadyRtt, APPLY, VARYING_FSYNC, VALUE_SIZE, nodes, OUTSTANDING),
                         crash().against(rtt, election, LOW_RATE),
                         partition().against(rtt, partitionLength()))
                 .flatMap(Function.identity());
