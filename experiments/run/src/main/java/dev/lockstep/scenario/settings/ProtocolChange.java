@@ -220,14 +220,21 @@ public final class ProtocolChange {
     }
 
     private static boolean accepts(@Nullable Protocol<?> protocol, OptionFields options, String path, JsonNode fields) {
-        if (protocol == null || path.startsWith(OPTIONS)) {
+        if (protocol == null) {
             return options.has(path);
         }
         try {
+            if (path.startsWith(OPTIONS)) {
+                // two protocols may have an option of one name, which only one of them can derive
+                if (fields.at("/" + path.replace('.', '/')).asText().equals(UnsetFields.AUTO)) {
+                    ScenarioTree.options(protocol.defaultOptions(), List.of(path + "=" + UnsetFields.AUTO));
+                }
+                return options.has(path);
+            }
             return path.equals(ADMINISTRATION)
                     ? !AdministrationParser.read(fields.path(path), protocol).isEmpty()
                     : protocol.actions() != null;
-        } catch (InvalidInputException otherActions) {
+        } catch (InvalidInputException rejected) {
             return false;
         }
     }

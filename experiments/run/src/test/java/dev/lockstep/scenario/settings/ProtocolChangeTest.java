@@ -68,6 +68,14 @@ class ProtocolChangeTest {
     }
 
     @Test
+    void anAutomaticValueIsDroppedForAProtocolThatCannotDeriveIt() {
+        Scenario rumor = changed("protocol: raft", "options.retryTimeout=auto", "protocol=rumor");
+
+        assertThat(rumor.options()).isEqualTo(Protocols.named("rumor").defaultOptions());
+        assertThat(ProtocolChange.note(rumor).orElseThrow()).endsWith("options.retryTimeout");
+    }
+
+    @Test
     void theNoteNamesEverythingThatAnotherProtocolLacks() {
         Scenario pbft = changed(RAFT, "protocol=pbft");
 
