@@ -405,7 +405,7 @@ class BaselineShortcutsTest {
         BaselineComparison comparison = new BaselineComparison(stored, 0.05);
         return Commands.withDefect(defect, () -> {
                     stored.arms().prepare(Seeds.ofListing(stored.seeds()), 1).run(comparison);
-                    return new Report(comparison.cases().stream().anyMatch(CaseComparison::fails), "");
+                    return new Report(comparison.cases().stream().anyMatch(CaseComparison::isWorse), "");
                 })
                 .failed();
     }

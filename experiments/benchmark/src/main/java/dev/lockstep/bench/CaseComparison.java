@@ -1,6 +1,5 @@
 package dev.lockstep.bench;
 
-import dev.lockstep.node.Internal;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -32,18 +31,7 @@ public record CaseComparison(
         notes = List.copyOf(notes);
     }
 
-    /**
-     * Returns whether the case fails the comparison: a check newly fails, a metric is worse or missing, a run is missing, or a
-     * changed run or one of its metrics cannot be compared.
-     */
-    public boolean fails() {
-        return isWorse()
-                || acrossRevisions
-                || notes.stream().anyMatch(note -> note.kind() == MetricNote.Kind.NOT_COMPARED);
-    }
-
-    /** Like {@link #fails}, without what cannot be compared. */
-    @Internal
+    /** Returns whether a check newly fails, a metric is worse or missing, or a run is missing. */
     public boolean isWorse() {
         return (newlyFailed > 0 && !acrossRevisions)
                 || changes.stream().anyMatch(Change::isWorse)

@@ -72,10 +72,10 @@ class BaselineComparisonTest {
         CaseComparison unchanged = compare(baseline, before);
         assertThat(unchanged.same()).isEqualTo(3);
         assertThat(unchanged.changes()).isEmpty();
-        assertThat(unchanged.fails()).isFalse();
+        assertThat(unchanged.isWorse()).isFalse();
         CaseComparison changed = compare(baseline, slower);
         assertThat(changed.same()).isZero();
-        assertThat(changed.fails()).isTrue();
+        assertThat(changed.isWorse()).isTrue();
         assertThat(changed.changes().stream()
                         .filter(Change::isWorse)
                         .map(change -> change.difference().measure()))
@@ -112,7 +112,7 @@ class BaselineComparisonTest {
                 baseline,
                 ScenarioTree.of(echo).with(List.of("options.breakAfter=50")).bind());
         assertThat(broken.newlyFailed()).isEqualTo(2);
-        assertThat(broken.fails()).isTrue();
+        assertThat(broken.isWorse()).isTrue();
     }
 
     @Test

@@ -40,7 +40,7 @@ class MetricChangesTest {
         execution(rumor).run(recorder);
         BaselineComparison unchanged = new BaselineComparison(recorder.baseline(null), 0.05);
         BaselineComparison broken = new BaselineComparison(recorder.baseline(null), 0.05);
-        assertThat(unchanged.cases().get(0).fails()).as("before any run").isTrue();
+        assertThat(unchanged.cases().get(0).isWorse()).as("before any run").isTrue();
 
         execution(rumor).run(unchanged);
         execution(rumor.with(List.of("network.loss=0.999"))).run(broken);
@@ -287,7 +287,7 @@ class MetricChangesTest {
                 METRICS,
                 0.05);
 
-        assertThat(new CaseComparison("case", 1, 0, 0, compared.changes(), compared.notes(), 0, false).fails())
+        assertThat(new CaseComparison("case", 1, 0, 0, compared.changes(), compared.notes(), 0, false).isWorse())
                 .isEqualTo(isWorse);
     }
 
@@ -354,7 +354,7 @@ class MetricChangesTest {
     }
 
     private static void expect(CaseComparison comparison, boolean isRegression, Kind... notes) {
-        assertThat(comparison.fails()).isEqualTo(isRegression);
+        assertThat(comparison.isWorse()).isEqualTo(isRegression);
         assertThat(comparison.notes()).extracting(MetricNote::kind).containsExactly(notes);
     }
 }
