@@ -67,7 +67,8 @@ final class ScorecardOptions {
             names = "--sizes",
             paramLabel = "NODES",
             split = ",",
-            description = "Scorecard: the cluster sizes at which to measure scaling. Default: 4,7,16.")
+            description =
+                    "Scorecard: the cluster sizes at which to measure scaling. Default: none, or 4,7,16 with --verbose.")
     private List<Integer> sizes = new ArrayList<>();
 
     @Option(names = "--real", description = "Scorecard: also measure JVM CPU, allocation and heap on real threads.")

@@ -154,7 +154,7 @@ public final class DifferenceTables {
                 .number("pairing", "pairing", Difference::pairing)
                 .note("difference from the reference " + first + ", paired by seed, seeds " + comparison.seeds())
                 .note("effect: in standard deviations of the differences; p: paired t-test, corrected for "
-                        + NumberFormats.integer(comparison.looks()) + " comparisons (Holm)"
+                        + NumberFormats.counted(comparison.looks(), "comparison") + " (Holm)"
                         + (comparison.trends().isEmpty()
                                 ? ""
                                 : ", " + comparison.trends().size() + " of them along axes"))
