@@ -132,10 +132,12 @@ enum GuestHost {
         Thread watch = new Thread(() -> Verbose.execute(words, stream, stream), "watch");
         watch.start();
         try {
-            assertThat(runs.poll(2, TimeUnit.MINUTES)).contains("run 1 finished");
+            assertThat(runs.poll(2, TimeUnit.MINUTES)).containsPattern("run 1 (finished|UNDECIDED)");
             install(classes, true);
             String text = runs.poll(2, TimeUnit.MINUTES);
-            assertThat(text).as("the run after the recompilation").containsPattern("run \\d+ (finished|FAILED)");
+            assertThat(text)
+                    .as("the run after the recompilation")
+                    .containsPattern("run \\d+ (finished|UNDECIDED|FAILED)");
             return new Report(text.contains("FAILED: a check failed"), text);
         } finally {
             watch.interrupt();

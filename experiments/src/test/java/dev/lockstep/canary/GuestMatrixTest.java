@@ -270,8 +270,11 @@ class GuestMatrixTest {
             // a run may have too few failures to exceed the allowance
             return failure == Failure.HANGS || isShort ? EnumSet.of(PASSED, UNDECIDED) : EnumSet.of(UNDECIDED);
         } else if (victims == Victims.WRITE_IN_THE_FIRST_EIGHT_SECONDS) {
-            // the failures count unless they all precede the first success of their client
-            return isShort ? EnumSet.of(UNDECIDED) : EnumSet.of(PASSED, UNDECIDED);
+            // the failures count unless they all precede the first success of their client, which may be in a longer
+            // repeat
+            return isShort && (failure != Failure.HANGS || isLimitUnreachable)
+                    ? EnumSet.of(UNDECIDED)
+                    : EnumSet.of(PASSED, UNDECIDED);
         }
         boolean isNeverServed = victims == Victims.EVERY_WRITE || victims == Victims.EVERY_APPEND;
         if (!isLimitUnreachable || (isNeverServed && failure != Failure.HANGS)) {

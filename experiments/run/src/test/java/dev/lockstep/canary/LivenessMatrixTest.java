@@ -333,13 +333,14 @@ class LivenessMatrixTest {
         return Stream.concat(generated, Stream.of(roundRobin));
     }
 
-    /** A long burst of failures may starve a client. */
+    /** A long burst of failures may starve a client, in the run or in its longer repeat. */
     private static void assertNoKeyStarves(String changes) {
         RunResult result = Runner.run(scenario(changes), SampleSize.firstSeed());
 
         assertThat(result.operations().succeeded()).isPositive();
         assertThat(result.violations())
-                .allMatch(violation -> violation.facts().rule().equals("client-starved"));
+                .allMatch(violation -> violation.facts().rule().equals("client-starved")
+                        || violation.detail().matches("the run ends in a stall.*: no operation of client .*"));
     }
 
     private static Stream<Cell> cells() {
