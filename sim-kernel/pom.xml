@@ -39,7 +39,7 @@
 
   <profiles>
     <profile>
-      <!-- Benchmarks the event queues against alternatives. See docs/evidence/performance.md for the command. -->
+      <!-- Benchmarks the event queues against alternatives. See PendingEvents for the command. -->
       <id>bench</id>
       <properties>
         <bench.workloads/>

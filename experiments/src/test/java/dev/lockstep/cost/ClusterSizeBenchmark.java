@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
-/** Prints the CPU time of an operation and of an event by cluster size, for the page on performance. */
+/** Prints the CPU time of an operation and of an event by cluster size. */
 public final class ClusterSizeBenchmark {
 
     private static final int EVENTS_PER_ROUND = 2_000_000;

@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * Prints the live heap after a tenth of a run and at its end, for the page on performance. The arguments are the duration and,
+ * Prints the live heap after a tenth of a run and at its end. The arguments are the duration and,
  * for each row, further fields of the scenario, such as {@code "protocol: raft, nodes: 3"}. The serial collector needs
  * {@code -XX:MarkSweepAlwaysCompactCount=1}, because it otherwise leaves dead objects in place as arrays of {@code int}.
  */

@@ -15,6 +15,8 @@ import org.openjdk.jmh.runner.options.OptionsBuilder;
 /**
  * Measures the queue and the simulation beside their peers, in one run, and prints CPU time for each event and the
  * ratios to the fastest peer. Takes about five minutes. Arguments: workloads to measure; all if there are none.
+ *
+ * <p>Start it with {@code mvn -q -Pbench -pl sim-kernel test-compile exec:exec}, and select workloads with {@code -Dbench.workloads}.
  */
 public final class PendingEvents {
 

@@ -8,7 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Prints the comparison of the search strategies that the manual quotes. */
+/** Prints how many runs each search strategy needs to reach 95 % of the best throughput. */
 @Tag("validation")
 class SearchComparisonTest {
 
