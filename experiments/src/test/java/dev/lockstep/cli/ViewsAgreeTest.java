@@ -121,7 +121,11 @@ class ViewsAgreeTest {
                 "bench --growth --condition calm --links datagram --set nodes=2 --set duration=3s --set workload.openLoop.rate=20 --protocol echo"
             })
     void soHasAStudyOfRealCosts(String command) throws IOException {
-        assertViewsAgree(command, false);
+        JsonNode json = assertViewsAgree(command, false);
+
+        assertThat(json.get("tables").findValuesAsText("host").contains("simulation"))
+                .isEqualTo(read("r.csv").contains("\nsimulation,"))
+                .isEqualTo(command.startsWith("real"));
     }
 
     private JsonNode assertViewsAgree(String command, boolean repeats) throws IOException {
@@ -242,8 +246,6 @@ class ViewsAgreeTest {
         for (JsonNode table : tables) {
             for (JsonNode row : table.get("rows")) {
                 csv.stream()
-                        // JSON has the simulation of a real run in a field of its own
-                        .filter(line -> !line.getOrDefault("host", "").equals("simulation"))
                         .filter(line -> hasLabels(line, row.get("labels")))
                         .forEach(line -> assertLine(line, table, row, latex));
             }

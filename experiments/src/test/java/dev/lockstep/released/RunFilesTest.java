@@ -6,9 +6,13 @@ import static dev.lockstep.released.ReleasedFiles.bound;
 import static dev.lockstep.released.ReleasedFiles.execute;
 import static dev.lockstep.released.ReleasedFiles.tree;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.experiment.DataTable;
+import dev.lockstep.metric.Metrics;
+import dev.lockstep.runlog.RunValues;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
@@ -17,7 +21,9 @@ import dev.lockstep.store.StoredScenario;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -59,6 +65,46 @@ class RunFilesTest {
         JsonNode stored = tree(FORMATS.resolve("4c4e9e5ab/real/run.json")).path("real");
 
         assertWhole(stored, LockstepMapper.json().bind(stored, RealResult.class));
+    }
+
+    @Test
+    void aDirectoryOfRealThreadsIsATable() throws IOException {
+        Path stored = FORMATS.resolve("4c4e9e5ab/real");
+        JsonNode file = tree(stored.resolve("run.json"));
+
+        assertThat(DataTable.read(stored, Metrics.LATENCY_P50).column(Metrics.LATENCY_P50))
+                .containsExactly(
+                        file.at("/real/window/requests/latency/p50Millis").doubleValue(),
+                        file.at("/virtual/result/window/requests/latency/p50Millis")
+                                .doubleValue());
+        assertThat(DataTable.readTimeline(stored, Metrics.USED_HEAP).labels("untilSeconds"))
+                .startsWith("1", "2");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, " + RunValues.CROSSED, ", " + RunValues.UNDECIDED})
+    void aValidRealRunPassesUnlessItRecordsAThresholdThatWasNotMet(
+            @Nullable Boolean met, String mark, @TempDir Path directory) throws IOException {
+        ReleasedFiles.copy("4c4e9e5ab/real", directory);
+        // it ran on a busy machine
+        ReleasedFiles.editTree(
+                directory.resolve("run.json"),
+                file -> file.withObject("/real/resources/system")
+                        .put("waitedNanos", 0)
+                        .put("othersNanos", 0));
+        DataTable.read(directory, Metrics.LATENCY_P50).assertPassed();
+
+        ReleasedFiles.editTree(
+                directory.resolve("run.json"),
+                file -> file.putArray("thresholdOutcomes")
+                        .addObject()
+                        .put("threshold", "latency.p50<1us")
+                        .put("met", met)
+                        .put("outcome", ""));
+
+        DataTable table = DataTable.read(directory, Metrics.LATENCY_P50);
+        assertThat(table.toString()).contains(mark);
+        assertThatThrownBy(table::assertPassed).hasMessage("1 of 1 real runs did not pass");
     }
 
     @Test

@@ -11,6 +11,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.experiment.DataTable;
+import dev.lockstep.metric.Metrics;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
@@ -123,6 +125,17 @@ class SweepFilesTest {
         assertThat(execute(1, "merge", stored, "--out", directory.resolve("merged")))
                 .contains("tcpRateExcess<5 CROSSED in 2 of 2 runs, including 1 without a value; at worst 8.")
                 .doesNotContain("repeating");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"5e15499", "8bb952b", "97b98fb04", "4c4e9e5ab"})
+    void aSweepIsATable(String release) {
+        Path stored = FORMATS.resolve(release + "/sweep");
+
+        assertThat(DataTable.read(stored, Metrics.LATENCY_P50).assertPassed().column(Metrics.LATENCY_P50))
+                .containsExactly(StoredSweep.read(stored).readRuns(stored).stream()
+                        .mapToDouble(run -> run.figures().getOrDefault("latencyP50Millis", -1.0))
+                        .toArray());
     }
 
     @Test

@@ -142,6 +142,8 @@ class ThresholdsTest {
             delimiter = '|',
             value = {
                 "latncy.p95<1ms       | the metric latncy.p95 is unknown, did you mean latency.p9",
+                "steady.p99.5<1ms     | choose one of steady.p50, steady.p90, steady.p95, steady.p99, steady.p99.9, or any percentile as latency.pN",
+                "wholeRun.latency.p80<1ms | choose one of wholeRun.latency.p50, wholeRun.latency.p75,",
                 "latency.p100<1ms     | the metric latency.p100 is unknown; a percentile must be above 0 and below 100",
                 "electoins=1          | the metric electoins is unknown, did you mean elections?",
                 "latency.p95<5        | the bound 5 must be a duration with a unit, such as 500ms",

@@ -134,7 +134,7 @@ public final class Outcome {
         return answer(name, heading, table, 0);
     }
 
-    /** Adds a table that only a page shows, and only as its charts. */
+    /** Adds a table that only a page shows, and only as its charts. Without a heading, they follow the summary. */
     public NamedTable figure(String heading, Frame table) {
         NamedTable added = new NamedTable(heading, heading, table, 0);
         figures.add(added);

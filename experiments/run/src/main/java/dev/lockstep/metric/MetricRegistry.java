@@ -517,7 +517,9 @@ public final class MetricRegistry {
                 && byName.keySet().stream().noneMatch(known -> known.startsWith(namespace))) {
             return ResourceMetrics.measuredElsewhere(name);
         }
-        String reason = PercentileNames.whyUnknown(name).map(why -> "; " + why).orElseGet(() -> hint(name));
+        String reason = PercentileNames.whyUnknown(name, spellings())
+                .map(why -> "; " + why)
+                .orElseGet(() -> hint(name));
         return name + " is unknown" + reason + " ('lockstep list metrics' shows all)";
     }
 

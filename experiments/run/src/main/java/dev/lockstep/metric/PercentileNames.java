@@ -2,9 +2,11 @@ package dev.lockstep.metric;
 
 import dev.lockstep.measure.LatencyPercentile;
 import java.math.BigDecimal;
+import java.util.Collection;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Reads the ways in which users write a percentile of latency. */
 final class PercentileNames {
@@ -34,7 +36,7 @@ final class PercentileNames {
     }
 
     /** Explains why a registry lacks a name, if it is that of a percentile. */
-    static Optional<String> whyUnknown(String name) {
+    static Optional<String> whyUnknown(String name, Collection<String> known) {
         Optional<LatencyPercentile> valid = parse(name);
         Matcher invalid = OF_LATENCY.matcher(name);
         if (valid.isPresent()) {
@@ -45,8 +47,12 @@ final class PercentileNames {
             return Optional.of(
                     LatencyPercentile.RANGE + ", as in " + family + "p99.9; the highest latency is " + family + "max");
         }
-        return FIXED_ONLY.matcher(name).matches()
-                ? Optional.of("any percentile is available only as latency.pN, read.latency.pN and write.latency.pN")
+        Matcher fixed = FIXED_ONLY.matcher(name);
+        return fixed.matches()
+                ? Optional.of(known.stream()
+                        .filter(one -> one.startsWith(fixed.group(1))
+                                && FIXED_ONLY.matcher(one).matches())
+                        .collect(Collectors.joining(", ", "choose one of ", ", or any percentile as latency.pN")))
                 : Optional.empty();
     }
 }

@@ -357,7 +357,7 @@ public final class DataTable {
     /**
      * Returns this table. It covers all runs, also those that {@link #where} has removed.
      *
-     * @throws AssertionError if a check failed or was undecided in any run, or a run had no check
+     * @throws AssertionError if a check failed or was undecided in any run, a run had no check, or a threshold was not met
      */
     public DataTable assertPassed() {
         whyNotPassed.ifPresent(explanation -> {

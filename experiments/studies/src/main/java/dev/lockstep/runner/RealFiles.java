@@ -12,7 +12,9 @@ import dev.lockstep.store.AtomicFiles;
 import dev.lockstep.store.LockstepVersion;
 import dev.lockstep.study.real.LatencyCorrelation;
 import dev.lockstep.study.real.ResourceLines;
+import dev.lockstep.study.real.StoredRealRuns;
 import dev.lockstep.sweep.Cell;
+import dev.lockstep.threshold.RunThreshold;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,7 +33,7 @@ public final class RealFiles {
 
     /** Saves a run as soon as it has ended, because it cannot be repeated. {@link #writeResult} adds its simulation. */
     public static void writeMeasurements(Path out, @Nullable Pauses pauses, RealResult result) {
-        writeResult(out, json(new Unsimulated(result), result));
+        writeResult(out, json(new Unsimulated(result), result), List.of());
         AtomicFiles.write(out.resolve("resources.csv"), String.join("\n", ResourceLines.of(result.samples())) + "\n");
         AtomicFiles.write(
                 out.resolve("pauses.yaml"),
@@ -65,7 +67,9 @@ public final class RealFiles {
                         + cell.scenario().toYaml());
     }
 
-    public static void writeResult(Path out, Object json) {
+    /** Saves the JSON of a run, with what its thresholds came to. */
+    public static void writeResult(Path out, Object result, List<RunThreshold> thresholds) {
+        Object json = new ExtendedObject(result, StoredRealRuns.THRESHOLDS, thresholds);
         AtomicFiles.write(
                 out.resolve("run.json"),
                 LockstepMapper.json().write(FormatHeader.REAL.prependTo(json, LockstepVersion.current())));

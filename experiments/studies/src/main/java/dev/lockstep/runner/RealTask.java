@@ -24,11 +24,13 @@ import dev.lockstep.sweep.JitSettling;
 import dev.lockstep.sweep.RealCell;
 import dev.lockstep.sweep.RealProcedure;
 import dev.lockstep.sweep.SweepPlan;
+import dev.lockstep.threshold.RunThreshold;
 import dev.lockstep.threshold.Thresholds;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,6 +55,7 @@ public final class RealTask implements StudyTask {
     private final List<RealCellRunner> runners;
     private final Thresholds thresholds;
     private final List<RealCell> cells = new ArrayList<>();
+    private final IdentityHashMap<RealResult, List<RunThreshold>> thresholdsByRun = new IdentityHashMap<>();
     private int finishedRuns;
     private boolean hasPartialSimulation;
     /** The first error, which ends the measurements as Ctrl-C does. */
@@ -209,6 +212,7 @@ public final class RealTask implements StudyTask {
             thresholds.add(real.asRunResult(), attempt.windows(), log.name(cell, real.seed()));
             recorder.add(cell.scenario(), cell.parameters(), real);
             recorder.thresholds(thresholds.latest());
+            thresholdsByRun.put(real, thresholds.latest());
             if (directory != null) {
                 if (plan.runs() > 1 && runner.results().size() == 1) {
                     RealFiles.writeScenario(directory, cell);
@@ -235,7 +239,9 @@ public final class RealTask implements StudyTask {
             if (directory != null) {
                 Path out = ofRun(directory, cell, real);
                 attemptTo(() -> RealFiles.writeResult(
-                        out, new ExtendedObject(RealFiles.json(run, real), Map.of("parameters", cell.parameters()))));
+                        out,
+                        new ExtendedObject(RealFiles.json(run, real), Map.of("parameters", cell.parameters())),
+                        Objects.requireNonNull(thresholdsByRun.get(real))));
             }
             runs.add(run);
         }

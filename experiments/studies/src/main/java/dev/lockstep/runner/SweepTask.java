@@ -3,6 +3,7 @@ package dev.lockstep.runner;
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
 import com.google.common.base.Suppliers;
+import com.google.common.collect.Lists;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.ResourceMetrics;
@@ -22,8 +23,8 @@ import dev.lockstep.study.SweepOutput;
 import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.FitSweep;
 import dev.lockstep.sweep.RunFigures;
-import dev.lockstep.sweep.ShardThresholds;
 import dev.lockstep.sweep.StoredSweep;
+import dev.lockstep.sweep.StoredThresholds;
 import dev.lockstep.sweep.SweepExecution;
 import dev.lockstep.sweep.SweepFolder;
 import dev.lockstep.sweep.SweepMetrics;
@@ -35,9 +36,11 @@ import dev.lockstep.threshold.RunThreshold;
 import dev.lockstep.threshold.ThresholdOutcome;
 import dev.lockstep.threshold.Thresholds;
 import java.nio.file.Path;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -51,6 +54,7 @@ public final class SweepTask implements StudyTask {
     private final SweepPlan plan;
     private final SweepOutput output;
     private final RunValues values;
+    private final Set<String> unmet = new LinkedHashSet<>();
     private String name;
     private FitSweep fits;
     private Thresholds thresholds = Thresholds.none();
@@ -215,6 +219,7 @@ public final class SweepTask implements StudyTask {
         List<RunThreshold> all = Stream.concat(
                         output.thresholdsOf(run).orElse(List.of()).stream(), thresholds.latest().stream())
                 .toList();
+        all.stream().filter(one -> one.met() == null || one.crossed()).forEach(one -> unmet.add(one.threshold()));
         if (isNew) {
             entry.recorder().thresholds(all);
         }
@@ -237,15 +242,14 @@ public final class SweepTask implements StudyTask {
             SweepFolder.prepare(lock, trials != null, isResumed, entry::status);
             try (SweepFolder files = fits.open(lock, isResumed, entry::status)) {
                 SweepSink saving = files.saving(execution, isResumed, entry::status, sink);
-                ShardThresholds.write(
-                        out,
-                        plan,
-                        thresholds.outcomes().stream()
-                                .map(ThresholdOutcome::threshold)
-                                .toList());
+                List<String> texts = Lists.transform(thresholds.outcomes(), ThresholdOutcome::threshold);
+                // none counts as met until all runs are evaluated, because the process may die after the last row
+                StoredThresholds.write(out, texts, texts);
                 SweepResult saved = execute(saving, entry);
+                if (saved.isComplete()) {
+                    StoredThresholds.write(out, texts, List.copyOf(unmet));
+                }
                 files.finish(saved, output.columns());
-
                 return saved;
             }
         });

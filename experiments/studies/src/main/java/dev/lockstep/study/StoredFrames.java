@@ -10,11 +10,13 @@ import dev.lockstep.sweep.Axis;
 import dev.lockstep.sweep.Measured;
 import dev.lockstep.sweep.StoredRun;
 import dev.lockstep.sweep.StoredSweep;
+import dev.lockstep.sweep.StoredThresholds;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the runs in the directory of a sweep as a table. */
@@ -46,12 +48,17 @@ public final class StoredFrames {
                 new LinkedHashMap<>(runs.isEmpty() ? Map.of() : runs.get(0).parameters());
         shared.keySet().removeAll(labels);
         long open = runs.stream().filter(run -> !verdict(run).isEmpty()).count();
+        Stream<String> problems = Stream.concat(
+                open == 0
+                        ? Stream.of()
+                        : Stream.of(open + " of " + runs.size() + " runs failed a check or are undecided"),
+                StoredThresholds.unmetIn(directory).map(text -> "threshold " + text + " was crossed or is undecided"));
         return new Frame(
                 directory.toString(),
                 Frame.plus(labels, Frame.SEED),
                 metrics,
                 runs.stream().map(run -> row(run, labels, metrics)).toList(),
-                open == 0 ? List.of() : List.of(open + " of " + runs.size() + " runs failed a check or are undecided"),
+                problems.toList(),
                 sweep.runtimeRevision() == RuntimeRevision.LATEST
                         ? List.of()
                         : List.of("The runs are of runtime revision " + sweep.runtimeRevision()

@@ -37,7 +37,9 @@ public final class OutcomePage {
         Map<String, List<Block>> ofTables = new LinkedHashMap<>();
         for (NamedTable figure : outcome.figures()) {
             List<Block> charts = TableCharts.of(figure);
-            if (!charts.isEmpty()) {
+            if (figure.heading().isEmpty()) {
+                top.addAll(charts);
+            } else if (!charts.isEmpty()) {
                 ofTables.put(figure.heading(), new ArrayList<>(charts));
             }
         }

@@ -353,7 +353,7 @@ final class RealSession {
     }
 
     private void report(Outcome outcome, ExtendedObject json) {
-        save(out -> RealFiles.writeResult(out, json));
+        save(out -> RealFiles.writeResult(out, json, bounds.latest()));
         session.print(outcome.json(() -> json));
         options.watch.write(onThreads.name(), instruments, session.messages());
     }

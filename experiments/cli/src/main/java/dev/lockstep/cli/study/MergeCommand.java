@@ -13,8 +13,8 @@ import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.runner.SweepTask;
 import dev.lockstep.scenario.MetricSelection;
 import dev.lockstep.study.sweep.SweepStudy;
-import dev.lockstep.sweep.ShardThresholds;
 import dev.lockstep.sweep.ShardedSweep;
+import dev.lockstep.sweep.StoredThresholds;
 import dev.lockstep.sweep.SweepExecution;
 import dev.lockstep.sweep.SweepFolder;
 import dev.lockstep.sweep.SweepMetrics;
@@ -92,7 +92,7 @@ public final class MergeCommand extends Subcommand {
             if (!unknown.isEmpty() && plan.choice().experiment() == null) {
                 throw new InvalidInputException(unknown.get(0));
             }
-            List<String> ofShards = ShardThresholds.read(folders);
+            List<String> ofShards = StoredThresholds.read(folders);
             List<String> texts = thresholds.texts().isEmpty() ? ofShards : thresholds.texts();
             MetricRegistry metrics = Thresholds.withMetricsOf(ofShards, plan.metrics());
             Thresholds bounds = Thresholds.parse(texts, metrics);

@@ -9,6 +9,7 @@ import dev.lockstep.page.Facts;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.results.Frame;
 import dev.lockstep.results.FrameText;
+import dev.lockstep.results.NamedTable;
 import dev.lockstep.results.Outcome;
 import dev.lockstep.results.RunLogReport;
 import dev.lockstep.results.Summary;
@@ -65,22 +66,31 @@ final class RealTable {
                 .tabulated(names -> names.isEmpty() && asked.isEmpty()
                         ? withLegend(frames.withSimulations(metrics(columns(List.of(), registry), registry)))
                         : frames.withSimulations(metrics(names.isEmpty() ? asked : names, registry)));
+        List<Metric> shown = metrics(columns(requested, registry), registry);
+        NamedTable both = outcome.detail(
+                "cells",
+                "Real runs and their simulations",
+                withLegend(frames.withSimulations(shown)).means());
+        if (planned.size() == 1) {
+            both.unlisted();
+        }
         Summary summary = outcome.summary();
         if (passed.isEmpty()) {
             summary.answer(List.of("a check failed, so the metrics are not valid"));
             return;
         }
-        Frame table = withLegend(frames.measured(metrics(columns(requested, registry), registry)))
-                .means();
+        Frame table = withLegend(frames.measured(shown)).means();
         List<String> names = Lists.transform(table.metrics(), Metric::name);
         summary.showing(names);
         if (planned.size() == 1) {
-            outcome.detail("cells", "", table).unlisted();
-            summary.answer(list(table)).answer(FrameText.legend(table));
+            summary.answer(list(table));
         } else {
-            outcome.answer("cells", table).chart(ResourceValues.CPU_PER_REPLICA);
+            summary.answer(FrameText.table(table));
+            outcome.figure("", table).chart(ResourceValues.CPU_PER_REPLICA);
         }
-        summary.answer(MixedPeriods.legendOfReal(registry, names)).answer(JvmShares.lines(passed));
+        summary.answer(FrameText.legend(table))
+                .answer(MixedPeriods.legendOfReal(registry, names))
+                .answer(JvmShares.lines(passed));
     }
 
     /** Returns the row of the only cell, with the reason for each value that it lacks. */

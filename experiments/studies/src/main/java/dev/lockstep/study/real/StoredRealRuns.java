@@ -2,6 +2,7 @@ package dev.lockstep.study.real;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.collect.Streams;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.TextFiles;
@@ -16,6 +17,7 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.notes.RunNote;
 import dev.lockstep.scenario.syntax.FormatHeader;
 import dev.lockstep.sweep.Cell;
+import dev.lockstep.threshold.RunThreshold;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,9 +29,12 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the directory of {@code real --out} as tables. It has no record of thresholds. */
+/** Reads the directory of {@code real --out} as tables. */
 @Internal
 public final class StoredRealRuns {
+    /** The field of {@code run.json} with the outcome of each threshold. Older files lack it. */
+    public static final String THRESHOLDS = "thresholdOutcomes";
+
     private static final String RUN = "run.json";
 
     private final Path directory;
@@ -120,13 +125,20 @@ public final class StoredRealRuns {
     }
 
     private void add(@Nullable Cell cell, JsonNode file, boolean isCutShort) {
+        List<RunThreshold> thresholds = Streams.stream(file.path(THRESHOLDS))
+                .map(one -> LockstepMapper.json().bind(one, RunThreshold.class))
+                .toList();
         ObjectNode fields = ((ObjectNode) file).retain("real", "virtual");
         // no table shows the actions, and only the protocol knows their types
         List.of("/real", "/virtual/result")
                 .forEach(result -> fields.withObject(result).putArray("administration"));
         Comparison both = LockstepMapper.json().bind(fields, Comparison.class);
+        CheckStatus status = CheckStatus.of(both.checks());
+        boolean isOpen = status != CheckStatus.FAILED && thresholds.stream().anyMatch(one -> one.met() == null);
         String verdict = RunValues.verdict(
-                CheckStatus.of(both.checks()), both.real().whyInvalid().isPresent(), List.of());
+                isOpen ? CheckStatus.UNDECIDED : status,
+                both.real().whyInvalid().isPresent(),
+                thresholds);
         String caveat = NoteReport.caveat(both.real().asRunResultWithout(RunNote.Kind.INVALID_TIMINGS), false);
         boolean isInterrupted =
                 verdict.isEmpty() && (isCutShort || both.real().stopped().equals("STOPPED"));
