@@ -10,12 +10,14 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.scenario.checks.ApplicationChecks;
 import dev.lockstep.scenario.results.EndedRun;
+import dev.lockstep.scenario.results.OpenRuns;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.story.Recording;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /** Formats the failure reports and warnings of finished clusters. */
 final class ClusterReport {
@@ -57,11 +59,18 @@ final class ClusterReport {
                 Capsule.ASSERTION, summary, result.events(), cluster.now().toNanos(), -1);
     }
 
-    /** Describes an invariant of the application that the run did not decide, which fails the test. */
-    static Optional<String> undecidedInvariant(Scenario scenario, EndedRun ended) {
+    /**
+     * Describes an undecided check that fails the test: an invariant of the application, or the linearizability of its responses.
+     * The checks of liveness do not, because a test ends where it chooses, often during an outage.
+     */
+    static Optional<String> undecidedSafety(Scenario scenario, List<CheckResult> checks, LongSupplier succeeded) {
         List<String> required = ApplicationChecks.names(scenario);
-        return ended.checks().stream()
-                .filter(check -> check.status() != CheckStatus.PASSED && required.contains(check.name()))
+        return checks.stream()
+                .filter(check -> check.name().equals(LinearizableClients.NAME)
+                        ? OpenRuns.includes(scenario, List.of(check))
+                                && check.status() == CheckStatus.UNDECIDED
+                                && succeeded.getAsLong() > 0
+                        : required.contains(check.name()) && check.status() != CheckStatus.PASSED)
                 .map(check -> check.name() + " is undecided: " + check.reason())
                 .findFirst();
     }

@@ -490,7 +490,10 @@ public final class TestCluster implements KeyValueClient, AutoCloseable {
         if (end().status() != CheckStatus.FAILED) {
             Scenario scenario = run.run().scenario();
             return rules.unknownKind(scenario.protocol())
-                    .or(() -> ClusterReport.undecidedInvariant(scenario, end()))
+                    .or(() -> ClusterReport.undecidedSafety(
+                            scenario,
+                            end().checks(),
+                            () -> result().operations().succeeded()))
                     .map(this::error);
         }
         InvariantViolation thrown = run.violation();

@@ -292,6 +292,20 @@ class TestClusterTest {
     }
 
     @Test
+    void undecidedLinearizabilityFailsATestButUndecidedProgressDoesNot() {
+        Scenario raft = Scenario.fromYaml("protocol: raft");
+        Scenario waived = Scenario.fromYaml("{protocol: raft, checks: {undecided: REPORT}}");
+        List<CheckResult> search = List.of(CheckResult.uncounted("linearizability", CheckStatus.UNDECIDED, "too long"));
+        List<CheckResult> outage = List.of(CheckResult.uncounted("progress", CheckStatus.UNDECIDED, "no quorum"));
+
+        assertThat(ClusterReport.undecidedSafety(raft, search, () -> 9))
+                .contains("linearizability is undecided: too long");
+        assertThat(ClusterReport.undecidedSafety(raft, search, () -> 0)).isEmpty();
+        assertThat(ClusterReport.undecidedSafety(waived, search, () -> 9)).isEmpty();
+        assertThat(ClusterReport.undecidedSafety(raft, outage, () -> 9)).isEmpty();
+    }
+
+    @Test
     void aClosedClusterStillReportsItsMetrics() {
         TestCluster cluster = TestCluster.start("raft", 3);
         cluster.put("x", "1");
