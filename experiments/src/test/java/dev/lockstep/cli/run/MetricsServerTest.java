@@ -21,7 +21,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -37,12 +36,12 @@ class MetricsServerTest {
             metrics.show(new ResourceSample(1, Map.of(ResourceFigure.HEAP_AFTER_COLLECTION, 42.0)), none);
             metrics.show(new ResourceSample(2, Map.of(ResourceFigure.HEAP_USED, 99.0)), none);
 
-            assertThat(metrics.text()).contains("lockstep_heap_after_collection_mib 42.0");
+            assertThat(metrics.text()).contains("lockstep_heap_after_collection_bytes 4.4040192E7");
         }
     }
 
     @Test
-    void everyValueHasANameInBaseUnitsAndKeepsItsReleasedName() {
+    void everyValueHasANameInBaseUnits() {
         Map<ResourceFigure, Double> figures = new EnumMap<>(ResourceFigure.class);
         List.of(ResourceFigure.values()).forEach(figure -> figures.put(figure, 2.0));
         try (MetricsServer metrics = new MetricsServer(InetAddress.getLoopbackAddress(), 0)) {
@@ -52,7 +51,6 @@ class MetricsServerTest {
             assertThat(lines)
                     .doesNotHaveDuplicates()
                     .contains(
-                            "lockstep_latency_p99_ms 2.0",
                             "lockstep_latency_p99_seconds 0.002",
                             "lockstep_heap_used_bytes 2097152.0",
                             "lockstep_allocated_bytes_per_second 2097152.0",
@@ -61,12 +59,7 @@ class MetricsServerTest {
                             "lockstep_connections 2.0",
                             "lockstep_sync_latency_seconds 0.002",
                             "lockstep_operation_cpu_seconds 2.0E-6");
-            assertThat(EnumSet.range(ResourceFigure.PROCESS_CPU, ResourceFigure.RETAINED_HEAP))
-                    .allMatch(figure -> lines.contains("lockstep_" + figure.column() + " 2.0"));
-            assertThat(lines)
-                    .filteredOn(line -> line.matches("# HELP \\w+_(ms|us|mib)(_\\w+)? .*"))
-                    .isNotEmpty()
-                    .allMatch(line -> line.contains("Deprecated: use lockstep_"));
+            assertThat(lines).noneMatch(line -> line.matches("# HELP \\w+_(ms|us|mib)(_\\w+)? .*"));
         }
     }
 
@@ -103,7 +96,7 @@ class MetricsServerTest {
             assertThat(answer.body())
                     .contains("# TYPE lockstep_operations_succeeded_total counter\nlockstep_operations_succeeded_total "
                             + (double) succeeded)
-                    .contains("# TYPE lockstep_heap_used_mib gauge\nlockstep_heap_used_mib ");
+                    .contains("# TYPE lockstep_heap_used_bytes gauge\nlockstep_heap_used_bytes ");
         }
     }
 
