@@ -58,6 +58,24 @@ class ProtocolDifferencesTest {
     }
 
     @Test
+    void aSavedTableNamesThemAndWhyTheCostOfGossipIsALowerBound() {
+        Path table = directory.resolve("table.tex");
+
+        String output = lockstep(
+                "sweep",
+                "raft",
+                "--set=protocol=raft,gossip",
+                "--set=nodes=10",
+                "--set=workload.rate=100",
+                "--duration=3s",
+                "--measure=messagesPerOperation",
+                "--report=" + table);
+
+        assertThat(table).content().contains("% reads differ", "& above ", "still spreading");
+        assertThat(output).contains("note: reads differ", "still spreading").doesNotContain("requests failed");
+    }
+
+    @Test
     void aComparisonAndASearchNameThemToo() throws IOException {
         String file = file("valueSize: 4KiB", "network: {bandwidth: 5Mbps}");
 

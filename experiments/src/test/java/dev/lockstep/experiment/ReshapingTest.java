@@ -86,6 +86,47 @@ class ReshapingTest {
     }
 
     @Test
+    void aMaximumSaysWhereItIsAndWhetherThatIsTheLargestValueTried() {
+        DataTable most = table.max("nodes", Metrics.MESSAGES);
+        Metric fewest = Metric.number("fewest", "");
+        DataTable least =
+                table.derive(fewest, row -> -row.get(Metrics.MESSAGES)).max("nodes", fewest);
+
+        assertThat(most.labels("nodes")).containsExactly("7", "7");
+        assertThat(most.toString()).contains("highest at the largest value of nodes");
+        assertThat(least.labels("nodes")).containsExactly("4", "4");
+        assertThat(least.toString()).doesNotContain("largest");
+        assertThat(most.spread("protocol").labels("nodes:pbft")).containsExactly("7");
+    }
+
+    @Test
+    void thePlaceOfAMaximumIsNotDrawn() {
+        Path file = directory.resolve("most.svg");
+
+        DataTable.read(directory.resolve("sweep"), P50)
+                .max("nodes", P50)
+                .plot("protocol")
+                .save(file);
+
+        assertThat(file).content().contains(">p50 latency (ms)<").doesNotContain(">nodes");
+    }
+
+    @Test
+    void everyHeadingOfARatioSaysSo() {
+        DataTable counts = DataTable.read(directory.resolve("sweep"), Metrics.MESSAGES_PER_OPERATION);
+        DataTable ratios = counts.relativeTo("protocol", "raft");
+        Path file = directory.resolve("ratios.csv");
+
+        ratios.spread("protocol").save(file);
+
+        assertThat(ratios.toString()).contains("messagesPerOperation (ratio to raft)");
+        assertThat(ratios.spread("protocol").toString()).contains("messagesPerOperation:pbft (ratio to raft)");
+        assertThat(file).content().contains(",messagesPerOperation:pbft (ratio to raft),");
+        assertThatThrownBy(() -> DataTable.concat("kind", "counts", counts, "ratios", ratios))
+                .hasMessageContaining("ratio to raft");
+    }
+
+    @Test
     void aDerivedLabelReplacesAnotherOnlyIfRowsStayApart() {
         DataTable byFaults = table.deriveLabel(
                 "f",

@@ -38,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag("slow")
 class FigureOracleTest {
+    private static final String INTERVALS = "Whiskers and bands are 95 % confidence intervals over the seeds.";
 
     private static final int WIDTH_IN_BROWSER = 640;
 
@@ -207,16 +208,32 @@ class FigureOracleTest {
     }
 
     @Test
+    void onlyAFigureWithIntervalsExplainsThem() throws IOException {
+        Frame twoSeeds = table(new double[][] {{1, 3}, {3, 5}, {5, 7}, {7, 9}}, "", false);
+        Frame oneSeed = table(new double[][] {{1}, {3}, {5}, {7}}, "", false);
+
+        assertThat(svg(new Figure(DataCharts.bars(twoSeeds, "size", List.of(LATENCY)))))
+                .contains("<desc>" + INTERVALS);
+        assertThat(svg(new Figure(DataCharts.bars(oneSeed, "size", List.of(LATENCY)))))
+                .doesNotContain(INTERVALS);
+        assertThat(svg(new Figure(DataCharts.cumulative(twoSeeds, List.of(LATENCY)))))
+                .doesNotContain(INTERVALS);
+    }
+
+    @Test
     void aRangeCountsThePointsThatItHides() {
         Frame table = table(new double[][] {{1, 3}, {3, 5}, {5, 7}, {7, 9}}, "", false);
         Figure line = new Figure(DataCharts.over(table, "size", List.of(LATENCY)));
         Figure boxes = new Figure(DataCharts.boxes(table, "size", List.of(LATENCY)));
         Path file = folder.resolve("range.svg");
 
-        assertThat(line.yRange(2, 8).write(file)).isEmpty();
+        assertThat(line.yRange(2, 8).write(file)).containsExactly(INTERVALS);
         assertThat(line.yRange(3, 9).xRange(0, 2_000).write(file))
-                .containsExactly("The ranges of the axes hide 2 of 4 points.");
-        assertThat(boxes.yRange(2, 8).write(file)).containsExactly("The ranges of the axes hide 2 of 4 points.");
+                .containsExactly("The ranges of the axes hide 2 of 4 points.", INTERVALS);
+        assertThat(boxes.yRange(2, 8).write(file))
+                .containsExactly(
+                        "The ranges of the axes hide 2 of 4 points.",
+                        "Boxes show the quartiles, and whiskers the lowest and the highest value.");
         assertThatThrownBy(() -> line.yRange(20, 30).write(file)).hasMessageContaining("hide all");
         assertThatThrownBy(() -> line.yRange(0, 9).logY()).hasMessageContaining("above 0");
         assertThatThrownBy(() -> boxes.xRange(0, 9)).hasMessageContaining("must be numeric");

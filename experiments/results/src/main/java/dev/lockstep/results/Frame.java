@@ -184,6 +184,11 @@ public record Frame(
         return metrics.get(column).definition().equals(WORDS);
     }
 
+    /** Returns the metrics that a chart can show. */
+    public List<Metric> numbers() {
+        return metrics.stream().filter(metric -> !isText(columnOf(metric))).toList();
+    }
+
     /** Returns a copy with only the rows from one index up to another. */
     public Frame slice(int from, int to) {
         return with(labels, metrics, rows.subList(from, to));

@@ -2,6 +2,7 @@ package dev.lockstep.results;
 
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.metric.MetricLabel;
+import dev.lockstep.metric.Metrics;
 import dev.lockstep.node.Internal;
 import dev.lockstep.page.Cell;
 import dev.lockstep.page.Tone;
@@ -12,6 +13,7 @@ import dev.lockstep.sweep.EstimateText;
 import dev.lockstep.sweep.Measured;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -28,6 +30,12 @@ public final class FrameText {
     private static final Pattern QUANTITY = Pattern.compile("(-?\\d[\\d.,]*[\\p{L}%/]*)?");
 
     private static final Metric OFFERED = Metric.number(Frame.OFFERED, "").titled("offered (op/s)");
+
+    /** These are lower bounds only in an epidemic, whose work follows the response. */
+    private static final List<String> COSTS = List.of(
+            Metrics.MESSAGES_PER_OPERATION.name(),
+            Metrics.BYTES_PER_OPERATION.name(),
+            Metrics.CPU_PER_OPERATION.name());
 
     /** A column of words about each row. */
     public record Words(String header, Function<Frame.Row, String> text) {}
@@ -116,19 +124,21 @@ public final class FrameText {
     public static List<String> legend(Frame frame) {
         List<Estimate> marked = new ArrayList<>();
         Set<Integer> withBound = new HashSet<>();
-        boolean hasOtherBound = false;
+        Set<String> otherBounds = new LinkedHashSet<>();
         for (Frame.Row row : frame.rows()) {
             for (int column = 0; column < frame.metrics().size(); column++) {
+                Metric metric = frame.metrics().get(column);
+                boolean isCost = COSTS.contains(metric.name());
                 // one bound of a column is enough, of up to millions
-                Estimate own = frame.metrics().get(column).title().isEmpty()
-                        ? null
-                        : row.estimate(column, frame.metrics().get(column));
+                Estimate own = isCost || !metric.title().isEmpty() ? row.estimate(column, metric) : null;
                 if (own != null && own.isLowerBound()) {
-                    hasOtherBound = true;
+                    otherBounds.add(
+                            isCost
+                                    ? "above: a cost per operation is a lower bound, because updates were still spreading when a run ended"
+                                    : "above: only a lower bound");
                 } else if (!(row.values().get(column) instanceof Measured one)
                         || (one.isLowerBound() && withBound.add(column))) {
-                    Optional.ofNullable(row.estimate(column, frame.metrics().get(column)))
-                            .ifPresent(marked::add);
+                    Optional.ofNullable(row.estimate(column, metric)).ifPresent(marked::add);
                 }
             }
         }
@@ -139,9 +149,7 @@ public final class FrameText {
             lines.add("a range is the 95 % confidence interval of the quantile");
         }
         lines.addAll(frame.isOfQuantiles() ? EstimateText.marks(marked) : EstimateText.legend(marked));
-        if (hasOtherBound && marked.stream().noneMatch(Estimate::isLowerBound)) {
-            lines.add("above: only a lower bound");
-        }
+        lines.addAll(otherBounds);
         return lines;
     }
 }

@@ -1,14 +1,18 @@
 package dev.lockstep.results;
 
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.Suggestions;
 import dev.lockstep.metric.MetricLabel;
 import dev.lockstep.node.Internal;
+import dev.lockstep.page.Tone;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.results.Frame.Row;
 import dev.lockstep.runlog.RunValues;
 import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.Measured;
+import dev.lockstep.sweep.NumericAxis;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -193,7 +197,10 @@ public final class Reshaping {
 
     private static void requireSameColumns(String name, Frame part, Frame first) {
         Function<Frame, List<String>> columns = frame -> frame.metrics().stream()
-                .map(metric -> metric.name() + " in " + metric.unit())
+                .map(metric -> new MetricLabel(
+                                metric.name() + " in " + metric.unit(),
+                                MetricLabel.of(metric).unit())
+                        .title())
                 .toList();
         Function<Frame, List<String>> ofRun = frame -> frame.without(parameters(frame), frame.labels());
         if (!columns.apply(part).equals(columns.apply(first))) {
@@ -223,16 +230,35 @@ public final class Reshaping {
 
     /**
      * Returns the means of the row with the highest mean of a metric, among those that differ only in a label. The values are absent if any
-     * of those rows lacks the metric, because it might have been the highest.
+     * of those rows lacks the metric, because it might have been the highest. The label becomes a column of words, so that it splits no line.
      */
     public static Frame maximum(Frame table, String label, Metric metric) {
         Frame means = table.means();
         int column = means.columnOf(metric);
-        var unused = means.labelOf(label);
+        int index = means.labelOf(label);
         List<Row> rows = new ArrayList<>();
-        means.groupsWithout(List.of(label))
-                .forEach((key, group) -> rows.add(highest(group, column, metric).withLabels(key)));
-        return means.with(means.without(List.of(label), means.labels()), means.metrics(), rows);
+        means.groupsWithout(List.of(label)).forEach((key, group) -> {
+            Row best = highest(group, column, metric);
+            Frame.Text place = best.values().get(column) == null
+                    ? null
+                    : new Frame.Text(best.labels().get(index), Tone.PLAIN);
+            boolean isLargest = place != null
+                    && NumericAxis.of(
+                                    label,
+                                    Lists.transform(group, row -> row.labels().get(index)))
+                            .filter(tried -> Iterables.getLast(tried.values())
+                                    .equals(best.labels().get(index)))
+                            .isPresent();
+            List<@Nullable Record> values = new ArrayList<>(best.values());
+            values.add(place);
+            rows.add(new Row(key, values, best.verdict())
+                    .withCaveat(Frame.marks(
+                            best.caveat(),
+                            isLargest ? "highest at the largest value of " + label + " that was tried" : "")));
+        });
+        Metric places = Metric.number(label, Frame.WORDS)
+                .titled(new FrameNames(means).heading(label).title());
+        return means.with(means.without(List.of(label), means.labels()), Frame.plus(means.metrics(), places), rows);
     }
 
     private static Row highest(List<Row> group, int column, Metric metric) {
@@ -265,10 +291,10 @@ public final class Reshaping {
                     "a ratio must be computed from a table with a row for each seed, before means() or quantile(), and within a seed");
         }
         Map<List<String>, List<Row>> references = frame.where(label, reference).groupsWithout(List.of(label));
-        String divisor = new FrameNames(frame).rows(List.of(label), List.of(reference));
+        String unit = " (ratio to " + new FrameNames(frame).rows(List.of(label), List.of(reference)) + ")";
         List<Metric> metrics = frame.metrics().stream()
                 .map(metric -> Metric.number(metric.name(), "A ratio to " + label + "=" + reference + ".")
-                        .titled(MetricLabel.of(metric).text() + " (ratio to " + divisor + ")"))
+                        .titled(MetricLabel.of(metric).text() + unit))
                 .toList();
         List<Row> rows = new ArrayList<>();
         for (Row row : frame.rows()) {
@@ -283,7 +309,13 @@ public final class Reshaping {
             List<Row> both = Frame.plus(base, row);
             rows.add(new Row(row.labels(), values, Frame.verdictOf(both)).withCaveat(Frame.caveatOf(both)));
         }
-        return frame.with(frame.labels(), metrics, rows);
+        Frame ratios = frame.with(frame.labels(), metrics, rows);
+        for (Metric metric : metrics) {
+            ratios = ratios.titled(
+                    metric.name(),
+                    MetricLabel.parse(frame.heading(metric.name())).text() + unit);
+        }
+        return ratios;
     }
 
     private static @Nullable Measured ratio(@Nullable Measured value, @Nullable Measured base) {
@@ -302,11 +334,15 @@ public final class Reshaping {
         List<String> values = means.valuesOf(label);
         FrameNames names = new FrameNames(means);
         List<Metric> columns = new ArrayList<>();
+        Frame headed = means;
         for (Metric metric : means.metrics()) {
             MetricLabel own = MetricLabel.of(metric);
+            MetricLabel heading = MetricLabel.parse(means.heading(metric.name()));
             for (String value : values) {
                 String shown = names.rows(List.of(label), List.of(value));
-                columns.add(Metric.of(metric.name() + ":" + value, metric.unit(), metric.definition())
+                String name = metric.name() + ":" + value;
+                headed = headed.titled(name, new MetricLabel(heading.text() + ":" + value, heading.unit()).title());
+                columns.add(Metric.of(name, metric.unit(), metric.definition())
                         .titled(new MetricLabel(Frame.marks(own.text(), shown), own.unit()).title()));
             }
         }
@@ -328,6 +364,6 @@ public final class Reshaping {
                     .collect(Collectors.joining(", "));
             rows.add(new Row(key, cells, verdicts).withCaveat(Frame.caveatOf(group)));
         });
-        return means.with(means.without(List.of(label), means.labels()), columns, rows);
+        return headed.with(means.without(List.of(label), means.labels()), columns, rows);
     }
 }

@@ -215,8 +215,8 @@ public final class DataTable {
     }
 
     /**
-     * Returns the {@link #means} of the row in which a metric is highest, among the rows that differ only in a label, and removes that label.
-     * The values are absent if one of those rows lacks the metric.
+     * Returns the {@link #means} of the row in which a metric is highest, among the rows that differ only in a label. That label becomes
+     * the last column, and a caveat says if it has the largest value that was tried. The values are absent if one of those rows lacks the metric.
      */
     public DataTable max(String label, Metric metric) {
         return with(Reshaping.maximum(frame, label, metric));
@@ -278,7 +278,7 @@ public final class DataTable {
     }
 
     private List<Metric> orAll(Metric... metrics) {
-        return metrics.length == 0 ? frame.metrics() : List.of(metrics);
+        return metrics.length == 0 ? frame.numbers() : List.of(metrics);
     }
 
     private DataTable with(Frame changed) {
@@ -310,11 +310,17 @@ public final class DataTable {
 
     /**
      * Returns a column that identifies the rows: a parameter, {@code arm}, {@code seed}, {@code fromSeconds}, {@code untilSeconds},
-     * {@code node}, {@code kind}, {@code request} or {@code quantile}.
+     * {@code node}, {@code kind}, {@code request} or {@code quantile}. After {@link #max}, its label has the place of each maximum.
      *
      * @throws IllegalArgumentException if the table does not have the column
      */
     public List<String> labels(String column) {
+        int words = Lists.transform(frame.metrics(), Metric::name).indexOf(column);
+        if (words >= 0 && frame.isText(words)) {
+            return frame.rows().stream()
+                    .map(row -> row.values().get(words) instanceof Frame.Text one ? one.text() : "")
+                    .toList();
+        }
         int index = frame.labelOf(column);
         return frame.rows().stream().map(row -> row.labels().get(index)).toList();
     }

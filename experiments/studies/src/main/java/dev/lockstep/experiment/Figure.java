@@ -170,7 +170,7 @@ public final class Figure {
     public List<String> write(Path file) {
         requireFormat(file);
         InputFiles.requireKept(file);
-        FigureNotes notes = text.after(hidden());
+        FigureNotes notes = notes();
         if (ChartImage.FORMATS.contains(FrameFiles.extension(file))) {
             return first(ChartImage.write(shown(), notes, style, file));
         }
@@ -207,7 +207,7 @@ public final class Figure {
 
     /** Returns the pixels of the PNG, and prints its notes on standard error. A notebook displays them if this call ends a cell. */
     public BufferedImage image() {
-        return ChartImage.pixels(shown(), text.after(hidden()), style, notes -> print("", notes));
+        return ChartImage.pixels(shown(), notes(), style, notes -> print("", notes));
     }
 
     private ChartAxis x() {
@@ -233,6 +233,18 @@ public final class Figure {
                         chart.series(),
                         chart.bands())
                 : data;
+    }
+
+    private FigureNotes notes() {
+        List<Series> all = data instanceof Chart chart ? chart.series() : List.of();
+        List<String> intervals = all.stream()
+                .filter(series -> series.points().stream().anyMatch(point -> point.low() != null))
+                .map(series -> series.form() == Form.BOXES
+                        ? "Boxes show the quartiles, and whiskers the lowest and the highest value."
+                        : "Whiskers and bands are 95 % confidence intervals over the seeds.")
+                .distinct()
+                .toList();
+        return text.after(intervals).after(hidden());
     }
 
     /** Returns a note if the ranges hide points. A box is hidden, at least in part, if one of its values is. */

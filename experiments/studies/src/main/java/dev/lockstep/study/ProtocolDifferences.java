@@ -2,6 +2,7 @@ package dev.lockstep.study;
 
 import static dev.lockstep.node.TimeUnits.NANOS_PER_MILLI;
 
+import com.google.common.collect.Lists;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.protocol.OperationKind;
 import dev.lockstep.report.setup.SetUpText;
@@ -92,7 +93,7 @@ public final class ProtocolDifferences {
         List<String> clauses = protocols < 2
                 ? List.of()
                 : new ProtocolDifferences(rows.stream().map(ProtocolDifferences::subject)).applying();
-        return clauses.isEmpty() ? List.of() : List.of(NoteText.PREFIX + String.join("; ", clauses));
+        return clauses.isEmpty() ? List.of() : List.of(String.join("; ", clauses));
     }
 
     private static Subject subject(RowConditions.Row row) {
@@ -274,7 +275,8 @@ public final class ProtocolDifferences {
 
     /** Adds a note on the differences between the protocols of the rows, if any apply, and returns the outcome. */
     public static Outcome addTo(Outcome outcome, RunLog runs) {
-        outcome.summary().notes(note(runs.conditions()));
-        return outcome;
+        List<String> note = note(runs.conditions());
+        outcome.summary().notes(Lists.transform(note, NoteText.PREFIX::concat));
+        return outcome.tableNotes(note);
     }
 }

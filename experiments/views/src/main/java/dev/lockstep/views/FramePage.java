@@ -45,7 +45,7 @@ final class FramePage {
     private static Section charts(Frame frame) {
         boolean isOfRequests = frame.parts().contains(Frame.REQUEST);
         List<Block> blocks = new ArrayList<>();
-        for (Metric metric : frame.metrics()) {
+        for (Metric metric : frame.numbers()) {
             DataCharts.Plot plot = isOfRequests
                     ? DataCharts.cumulative(frame, List.of(metric))
                     : DataCharts.over(frame, null, List.of(metric));

@@ -8,7 +8,8 @@ const HEADING_SIZE = 14;
 const FIGURE_HEIGHT = 340;
 const FIGURE_MARGIN = 10;
 const AXIS_TITLE_SIZE = 24;
-const COLOR_SCALE_HEIGHT = 28;
+const COLOR_SCALE_HEIGHT = 20;
+const COLOR_SCALE_SHARE = 0.6;
 const LEGEND_ICON_WIDTH = 31;
 const LEGEND_GAP = 14;
 const TITLE_SIZE = 13;
@@ -182,9 +183,19 @@ function figureLayout(chart, shown, style, fixedPlot) {
   y += addText(chart.x.title, TITLE_SIZE, width - left - right, { x: (width + left - right) / 2 + FIGURE_MARGIN, y }, { align: "center" }) + 5;
   y += addLegend("BOTTOM", (width - legend.width) / 2, y);
   if (figure.visualMap) {
-    Object.assign(figure.visualMap, { top: y, bottom: null });
+    const range = colorRange(chart);
+    const length = COLOR_SCALE_SHARE * width;
+    const fine = [0, 0.25, 0.5, 0.75, 1];
+    const places = fine.every((place) => textWidth(colorTick(place, range), LABEL_SIZE) < length / 4) ? fine : [0, 0.5, 1];
+    Object.assign(figure.visualMap, { top: y + 4, bottom: null, padding: 0, text: null, itemHeight: length });
     y += COLOR_SCALE_HEIGHT;
-    y += addCentered(chart.measure, LABEL_SIZE, y);
+    places.forEach((place) => {
+      const x = width / 2 + (place - 0.5) * length;
+      figure.graphic.push({ type: "line", shape: { x1: x, y1: y - 4, x2: x, y2: y }, style: { stroke: theme.ink } });
+      addText(colorTick(place, range), LABEL_SIZE, room, { x, y }, { align: "center" });
+    });
+    y += LINE_HEIGHT + 3;
+    y += addCentered(chart.measure + scaleRemark(range), LABEL_SIZE, y);
   }
   const addLines = (lines, fill) => addText(lines.join("\n"), NOTE_SIZE, room, { x: FIGURE_MARGIN, y }, { fill });
   const text = chart.text || { problems: [], bounds: [], notes: [] };

@@ -7,8 +7,8 @@ const SPARSE_SYMBOLS = 6;
 const TINTS = [0, 1, 0.6];
 
 /**
- * Styles the series in the option of a figure. Lines differ in their symbols, and in their dashes once those are used up. Lines
- * without symbols, such as steps, differ in their dashes, and get a few symbols once those are used up.
+ * Styles the series in the option of a figure. Lines differ in their symbols and dashes, so that one shows through another.
+ * Lines without symbols, such as steps, get a few once the dashes are used up.
  * Returns a note on what looks alike nevertheless, or "".
  */
 function styleForGrey(figure, chart, theme) {
@@ -22,9 +22,8 @@ function styleForGrey(figure, chart, theme) {
     if (!isLine(series)) {
       return option.symbol;
     }
-    if (isPlain || chart.series.length > SYMBOLS.length) {
-      option.lineStyle.type = DASHES[(isPlain ? index : Math.floor(index / SYMBOLS.length)) % DASHES.length];
-    }
+    // each time that a symbol is used again, it gets the next dash
+    option.lineStyle.type = DASHES[((index % SYMBOLS.length) + Math.floor(index / SYMBOLS.length)) % DASHES.length];
     if (!hasSymbols(series)) {
       figure.series.push(sparseSymbols(option, isPlain ? null : (index + 0.5) / chart.series.length));
     }

@@ -17,9 +17,21 @@ function short(value, range) {
   return number(value, Math.min(8, Math.max(3, digits)));
 }
 
-/** Maps a value to the colour scale, which is logarithmic for a wide range. */
+function hasLogColors(range) {
+  return range.low > 0 && range.high > WIDE * range.low;
+}
+
 function toColor(value, range) {
-  return range.low > 0 && range.high > WIDE * range.low ? Math.log10(value) : value;
+  return hasLogColors(range) ? Math.log10(value) : value;
+}
+
+/** Returns the label of a place on the colour scale, from 0 to 1. */
+function colorTick(place, range) {
+  return short(hasLogColors(range) ? range.low * Math.pow(range.high / range.low, place) : range.low + place * (range.high - range.low), range);
+}
+
+function scaleRemark(range) {
+  return hasLogColors(range) ? ", log scale" : "";
 }
 
 function colorsOption(range, dimension, theme) {
@@ -33,7 +45,7 @@ function colorsOption(range, dimension, theme) {
     bottom: 0,
     itemWidth: 12,
     itemHeight: 120,
-    text: [short(range.high, range), short(range.low, range)],
+    text: [short(range.high, range) + scaleRemark(range), short(range.low, range)],
     textStyle: { color: theme.faint },
   };
 }
@@ -43,8 +55,12 @@ function rangeOf(values) {
   return { low: numbers.reduce((a, b) => Math.min(a, b), Infinity), high: numbers.reduce((a, b) => Math.max(a, b), -Infinity) };
 }
 
-/** Widens the range of a colour scale, so that noise and negligible differences get similar colours. */
-function colorRange(chart, range) {
+/** Returns the range of the colour scale. It is widened so that noise and negligible differences get similar colours. */
+function colorRange(chart) {
+  const range = chart.range || rangeOf(chart.values.flat());
+  if (range.low > range.high) {
+    return { low: 0, high: 1 };
+  }
   const span = Math.max(chart.minColorSpan, MIN_RELATIVE_SPAN * Math.max(-range.low, range.high));
   if (range.high - range.low >= span) {
     return range;
@@ -69,8 +85,7 @@ function boundTest(chart) {
 
 function heatMapOption(chart, theme, width) {
   const isBound = boundTest(chart);
-  const all = chart.range || rangeOf(chart.values.flat());
-  const range = all.low <= all.high ? colorRange(chart, all) : { low: 0, high: 1 };
+  const range = colorRange(chart);
   // above the centre, so that the labels of nearly equal cells have one colour
   const light = 0.4 * toColor(range.low, range) + 0.6 * toColor(range.high, range);
   const data = chart.values.flatMap((row, y) =>

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.page.Chart;
 import dev.lockstep.page.ChartAxis;
+import dev.lockstep.page.FigureNotes;
 import dev.lockstep.page.Form;
+import dev.lockstep.page.HeatMap;
 import dev.lockstep.page.Point;
 import dev.lockstep.page.Series;
 import java.io.StringReader;
@@ -154,6 +156,28 @@ class ChartScriptsTest {
         assertThat(matches("<path d=\"M[^\"]*A[^>]*>", svg))
                 .as("circles")
                 .allMatch(circle -> circle.contains("fill-opacity=\"0\""));
+    }
+
+    @Test
+    void linesWithSymbolsDifferInTheirDashesToo() {
+        String svg = svg(Figures.lines(3, Form.LINE, 4, line -> "line " + line));
+
+        assertThat(matches("stroke-dasharray=\"[^\"]*\"", svg).stream().distinct())
+                .hasSize(2);
+    }
+
+    @Test
+    void aColourScaleHasTicksAndSaysIfItIsLogarithmic() throws Exception {
+        assertThat(textsOfMap(10, 50)).containsSequence("10", "20", "30", "40", "50", "cost");
+        assertThat(textsOfMap(2, 162)).containsSequence("2", "6", "18", "54", "162", "cost, log scale");
+    }
+
+    private static List<String> textsOfMap(double low, double high) throws Exception {
+        ChartAxis x = ChartAxis.categories("x", List.of("a", "b"));
+        ChartAxis y = ChartAxis.categories("y", List.of("c"));
+        HeatMap map = new HeatMap("", x, y, "cost", List.of(List.of(low, high)));
+        return texts(ChartScripts.draw(map, new FigureNotes(List.of(), List.of(), List.of()), FigureStyle.DEFAULT)
+                .svg());
     }
 
     @Test
