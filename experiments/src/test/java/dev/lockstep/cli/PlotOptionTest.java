@@ -185,6 +185,7 @@ class PlotOptionTest {
 
         assertThat(plotted.out
                         .lines()
+                        .takeWhile(line -> !line.startsWith("plot"))
                         .filter(line -> line.matches(" .*|fingerprint.*"))
                         .toList())
                 .isNotEmpty()
