@@ -185,7 +185,7 @@ class PlotOptionTest {
 
         assertThat(plotted.out
                         .lines()
-                        .takeWhile(line -> !line.startsWith("plot"))
+                        .takeWhile(line -> !line.endsWith("f.svg"))
                         .filter(line -> line.matches(" .*|fingerprint.*"))
                         .toList())
                 .isNotEmpty()
