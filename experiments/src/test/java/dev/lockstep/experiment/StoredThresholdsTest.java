@@ -44,6 +44,13 @@ class StoredThresholdsTest {
     }
 
     @Test
+    void aSweepWithoutChecksDoesNotPass() {
+        execute(SWEEP + " --set checks.invariants=false --set checks.linearizability=false --set checks.watchdog=null");
+
+        assertThatThrownBy(read("out")::assertPassed).hasMessageStartingWith("nothing was checked in ");
+    }
+
+    @Test
     void trialsDoNotInheritTheThresholdsOfThoseTheyReplace() {
         assertThat(execute("run" + RAFT + " --out DIR/out --threshold latency.p50<1us"))
                 .isOne();

@@ -8,6 +8,7 @@ import dev.lockstep.results.Frame;
 import dev.lockstep.runlog.RunValues;
 import dev.lockstep.sweep.Axis;
 import dev.lockstep.sweep.Measured;
+import dev.lockstep.sweep.StoredNotes;
 import dev.lockstep.sweep.StoredRun;
 import dev.lockstep.sweep.StoredSweep;
 import dev.lockstep.sweep.StoredThresholds;
@@ -16,7 +17,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the runs in the directory of a sweep as a table. */
@@ -48,17 +48,21 @@ public final class StoredFrames {
                 new LinkedHashMap<>(runs.isEmpty() ? Map.of() : runs.get(0).parameters());
         shared.keySet().removeAll(labels);
         long open = runs.stream().filter(run -> !verdict(run).isEmpty()).count();
-        Stream<String> problems = Stream.concat(
-                open == 0
-                        ? Stream.of()
-                        : Stream.of(open + " of " + runs.size() + " runs failed a check or are undecided"),
-                StoredThresholds.unmetIn(directory).map(text -> "threshold " + text + " was crossed or is undecided"));
+        int unchecked = StoredNotes.unchecked(directory, runs).size();
+        List<String> problems = new ArrayList<>();
+        if (open > 0) {
+            problems.add(open + " of " + runs.size() + " runs failed a check or are undecided");
+        } else if (unchecked > 0) {
+            problems.add("nothing was checked in " + unchecked + " of " + runs.size() + " runs");
+        }
+        StoredThresholds.unmetIn(directory)
+                .forEach(text -> problems.add("threshold " + text + " was crossed or is undecided"));
         return new Frame(
                 directory.toString(),
                 Frame.plus(labels, Frame.SEED),
                 metrics,
                 runs.stream().map(run -> row(run, labels, metrics)).toList(),
-                problems.toList(),
+                problems,
                 sweep.runtimeRevision() == RuntimeRevision.LATEST
                         ? List.of()
                         : List.of("The runs are of runtime revision " + sweep.runtimeRevision()
