@@ -465,15 +465,6 @@ mutants:
       - in: raft/ReplicaCounts
         replace: this.majority = Quorum.REPLICATION.size(options, voters.cardinality());
         by: this.majority = Math.min(4, Quorum.REPLICATION.size(options, voters.cardinality()));
-  - name: lease-returns-after-a-failed-transfer
-    fault: a leader reads under its lease again once a transfer has timed out, although TimeoutNow may still arrive
-    known: model of the dissertation, 6.4.1
-    edits:
-      - in: raft/LeadershipTransfer
-        replace: context.emit(new RaftEvent.TransferGivenUp(server.term(), expired.to()));
-        by: >-
-          context.emit(new RaftEvent.TransferGivenUp(server.term(), expired.to()));
-          if (leaderRole != null) { leaderRole.leaseRevoked = false; }
   - name: snapshot-discards-a-matching-log
     fault: a follower installs a snapshot although its log has the snapshot's last entry, and loses the entries after it
     known: model of Raft Figure 13, step 6

@@ -65,7 +65,8 @@ final class RaftLog {
         return log;
     }
 
-    private static boolean continuesSnapshot(Storage storage, long base, long baseTerm) {
+    /** Returns whether recovery keeps the stored log after a snapshot that ends with this index and term. */
+    static boolean continuesSnapshot(Storage storage, long base, long baseTerm) {
         if (base == storage.firstPosition()) {
             return true;
         }

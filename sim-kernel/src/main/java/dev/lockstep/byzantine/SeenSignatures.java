@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class SeenSignatures {
 
     private static final int FILTER_BITS = 1 << 22;
-    private static final int MAX_EXAMINED = 1 << 12;
+    private static final int MIN_EXAMINED = 1 << 12;
 
     private final MessageSchema schema;
     private final int self;
@@ -34,6 +34,9 @@ final class SeenSignatures {
     private final BitSet seen = new BitSet();
     /** Recent objects whose parts are all in the filter, so that a chain of blocks is not followed to its start each time. */
     private final Set<Object> examined = identitySet();
+
+    /** Grows to twice the largest object shown, or each checkpoint would walk the whole state again. */
+    private int maxExamined = MIN_EXAMINED;
 
     private @Nullable Message lastAllowed;
 
@@ -58,9 +61,8 @@ final class SeenSignatures {
 
     /** Remembers the signed values in something that the behaviour is shown. */
     void add(Object shown) {
-        if (examined.size() > MAX_EXAMINED) {
-            examined.clear();
-        }
+        if (examined.size() > maxExamined) { examined.clear(); }
+ int before = examined.size();
         Deque<Object> open = new ArrayDeque<>();
         for (Object part = shown; part != null; part = open.poll()) {
             if (examined.add(part)) {
@@ -69,10 +71,9 @@ final class SeenSignatures {
                     seen.set(bit(hash));
                     seen.set(bit(Mix.mix64(hash)));
                 }
-                Parts.forEach(part, open::push);
-            }
-        }
-    }
+                Parts.forEach(part, open::push); } }
+ maxExamined = Math.max(maxExamined, 2 * (examined.size() - before));
+ }
 
     /**
      * Checks a message that the behaviour sends.

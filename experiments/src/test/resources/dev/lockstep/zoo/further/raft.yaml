@@ -48,3 +48,12 @@ mutants:
   - in: statemachine/Session
     replace: i < state.outcomes().length;
     by: i < state.outcomes().length && state.outcomes()[i] != null;
+- name: lease-returns-after-a-failed-transfer
+  fault: a leader reads under its lease again once a transfer has timed out, although TimeoutNow may still arrive
+  known: model of the dissertation, 6.4.1
+  edits:
+    - in: raft/LeadershipTransfer
+      replace: context.emit(new RaftEvent.TransferGivenUp(server.term(), expired.to()));
+      by: >-
+        context.emit(new RaftEvent.TransferGivenUp(server.term(), expired.to()));
+        if (leaderRole != null) { leaderRole.leaseRevoked = false; }
