@@ -61,8 +61,10 @@ final class SeenSignatures {
 
     /** Remembers the signed values in something that the behaviour is shown. */
     void add(Object shown) {
-        if (examined.size() > maxExamined) { examined.clear(); }
- int before = examined.size();
+        if (examined.size() > maxExamined) {
+            examined.clear();
+        }
+        int before = examined.size();
         Deque<Object> open = new ArrayDeque<>();
         for (Object part = shown; part != null; part = open.poll()) {
             if (examined.add(part)) {
@@ -71,9 +73,11 @@ final class SeenSignatures {
                     seen.set(bit(hash));
                     seen.set(bit(Mix.mix64(hash)));
                 }
-                Parts.forEach(part, open::push); } }
- maxExamined = Math.max(maxExamined, 2 * (examined.size() - before));
- }
+                Parts.forEach(part, open::push);
+            }
+        }
+        maxExamined = Math.max(maxExamined, 2 * (examined.size() - before));
+    }
 
     /**
      * Checks a message that the behaviour sends.
