@@ -18,7 +18,7 @@ import java.time.Duration;
  * time. One-way delays are max(0, N(250 ms, 50 ms)), as in other consensus simulators.
  *
  * <p>What to expect: with n replicas, each operation costs n - 1 pre-prepares, (n - 1)² prepares and n (n - 1) commits,
- * or 24 messages for four replicas. The report prints them next to the formula. The mean time from pre-prepare to a
+ * or 24 messages for four replicas. {@code --verbose} prints them next to the formula. The mean time from pre-prepare to a
  * committed quorum is 733 ms for four replicas and 794 ms for sixteen, because each hop waits for an order statistic of
  * several delays. Try {@code --set nodes=16}, or {@code --set options.batching.maxRequests=256} with {@code --set
  * workload.closedLoop.outstanding=100}.
