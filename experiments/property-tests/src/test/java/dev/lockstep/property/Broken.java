@@ -262,9 +262,15 @@ final class Broken {
     @Domain(LockstepDomain.class)
     static class Holds {
 
+        /** Its clients never retry, so it survives only faults that lose no message. */
         @Property(tries = 5, seed = "7")
         void echoesEcho(
-                @ForAll @Simulated(protocol = "echo", orderings = LinkOrdering.IN_ORDER) Scenario scenario,
+                @ForAll
+                        @Simulated(
+                                protocol = "echo",
+                                orderings = LinkOrdering.IN_ORDER,
+                                faults = {FaultKind.PAUSE, FaultKind.SLOW})
+                        Scenario scenario,
                 @ForAll long seed) {
             Simulations.check(scenario, seed);
         }

@@ -165,7 +165,7 @@ public final class FrameNames {
     /** Any other label is the user's own, or one of the table. */
     private static boolean isField(String label) {
         return !label.contains(" ")
-                && PATH.splitToStream(label)
+                && PATH.splitToList(label).stream()
                         .limit(1)
                         .anyMatch(first ->
                                 FIELDS.contains(first) || first.equals("settings") || first.equals("experiment"));
@@ -178,7 +178,7 @@ public final class FrameNames {
         } else if (!isField(label)) {
             return OF_TABLES.getOrDefault(label, new MetricLabel(label, ""));
         }
-        List<String> parts = PATH.splitToStream(label)
+        List<String> parts = PATH.splitToList(label).stream()
                 .filter(STRUCTURE.asMatchPredicate().negate())
                 .map(part -> NOUNS.getOrDefault(part, part))
                 .toList();

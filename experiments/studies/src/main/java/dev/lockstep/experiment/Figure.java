@@ -239,7 +239,7 @@ public final class Figure {
         List<Series> all = data instanceof Chart chart ? chart.series() : List.of();
         List<String> intervals = all.stream()
                 .filter(series -> series.points().stream().anyMatch(point -> point.low() != null))
-                .map(series -> series.form() == Form.BOXES
+                .map(series -> series.form() == Form.BOXES || series.form() == Form.QUARTILES
                         ? "Boxes show the quartiles, and whiskers the lowest and the highest value."
                         : "Whiskers and bands are 95 % confidence intervals over the seeds.")
                 .distinct()
