@@ -50,6 +50,7 @@ class FileAccessTest {
             "shrink",
             "spark",
             "store",
+            "study.real",
             "sweep",
             "threads");
 

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.bench.Baseline;
 import dev.lockstep.bench.BaselineComparison;
 import dev.lockstep.bench.CaseComparison;
+import dev.lockstep.bench.MetricNote;
 import dev.lockstep.cli.Verbose;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.experiment.Experiment;
@@ -405,9 +406,14 @@ class BaselineShortcutsTest {
         BaselineComparison comparison = new BaselineComparison(stored, 0.05);
         return Commands.withDefect(defect, () -> {
                     stored.arms().prepare(Seeds.ofListing(stored.seeds()), 1).run(comparison);
-                    return new Report(comparison.cases().stream().anyMatch(CaseComparison::isWorse), "");
+                    return new Report(
+                            comparison.cases().stream().anyMatch(BaselineShortcutsTest::isWorseOrNotCompared), "");
                 })
                 .failed();
+    }
+
+    private static boolean isWorseOrNotCompared(CaseComparison one) {
+        return one.isWorse() || one.notes().stream().anyMatch(note -> note.kind() == MetricNote.Kind.NOT_COMPARED);
     }
 
     private String withDefect(Defect defect, int exitCode) throws Exception {

@@ -263,13 +263,13 @@ final class Broken {
     static class Holds {
 
         /** Its clients never retry, so it survives only faults that lose no message. */
-        @Property(tries = 5, seed = "7")
+        @Property(tries = 20, seed = "7")
         void echoesEcho(
                 @ForAll
                         @Simulated(
                                 protocol = "echo",
                                 orderings = LinkOrdering.IN_ORDER,
-                                faults = {FaultKind.PAUSE, FaultKind.SLOW})
+                                kinds = {FaultKind.PAUSE, FaultKind.SLOW})
                         Scenario scenario,
                 @ForAll long seed) {
             Simulations.check(scenario, seed);

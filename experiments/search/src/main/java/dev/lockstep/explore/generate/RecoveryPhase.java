@@ -179,7 +179,9 @@ final class RecoveryPhase {
         Duration loadStop = ending == Ending.SILENT ? times.healAt() : settled().plus(tail());
         Duration end = Comparators.max(loadStop, settled()).plus(plan.horizon()).plus(tail());
         List<Workload> phases = new ArrayList<>(load.until(loadStop, loads));
-        if (deployment.isLinearizable() && !clusters.pins().has("workload")) {
+        // without any request after the healing, the check of recovery would be undecided
+        boolean lacksRequest = ending == Ending.SILENT && plan.checks().recovery() != null;
+        if ((deployment.isLinearizable() || lacksRequest) && !clusters.pins().has("workload")) {
             // a last request shows whether idle replicas still serve clients
             Duration probeAt = mayEndEarly ? Comparators.min(end, earlyProbe(loadStop)) : end;
             phases.add(loads.probe(probeAt, clusters.operations(faulty)));
