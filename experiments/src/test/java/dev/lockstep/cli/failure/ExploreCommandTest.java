@@ -26,6 +26,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** {@code explore} on protocols as they are, and on reads that may be stale. */
 @Tag("ci")
 class ExploreCommandTest {
+    /** Its clients would fail on a duplicate response. */
+    private static final String ECHO_IN_ORDER = """
+            {protocol: echo, nodes: 3, clients: 1, network: {ordering: IN_ORDER}, options: {breakAfter: 1000000, throwAfter: 0}}
+            """;
+
+    /** Leaves no request for the time after the healing, so that the check of recovery is undecided. */
+    private static final String EARLY_LOAD = "--set=workload={closedLoop: {start: 0s, stop: 50ms}}";
 
     private final ByteArrayOutputStream out = new CapturedOutput();
     private final ByteArrayOutputStream err = new CapturedOutput();
@@ -98,14 +105,12 @@ class ExploreCommandTest {
 
     @Test
     void moreThanOneUndecidedRunInTwentyIsNoPass() throws IOException {
-        // its clients never retry, so a lost request blocks one until the end
-        Path file = Files.writeString(
-                folder.resolve("echo.yaml"),
-                "{protocol: echo, nodes: 3, clients: 1, options: {breakAfter: 1000000, throwAfter: 0}}");
+        Path file = Files.writeString(folder.resolve("echo.yaml"), ECHO_IN_ORDER);
 
         assertThat(run(
                         "explore",
                         file.toString(),
+                        EARLY_LOAD,
                         "--seeds",
                         "1..3",
                         "--out",
@@ -122,13 +127,13 @@ class ExploreCommandTest {
             raft --budget 1ns                                 | 2 | NO_VERDICT
             """)
     void theStatusFollowsTheExitCode(String arguments, int exitCode, String status) throws IOException {
-        Path file = Files.writeString(
-                folder.resolve("echo.yaml"),
-                "{protocol: echo, nodes: 3, clients: 1, options: {breakAfter: 1000000, throwAfter: 0}}");
+        Path file = Files.writeString(folder.resolve("echo.yaml"), ECHO_IN_ORDER);
         List<String> words = new ArrayList<>(
                 List.of("explore", "--json", "--out", folder.resolve("out").toString()));
         words.addAll(List.of(arguments.split(" ")));
-        words.replaceAll(word -> word.equals("echo.yaml") ? file.toString() : word);
+        if (words.remove("echo.yaml")) {
+            words.addAll(List.of(file.toString(), EARLY_LOAD));
+        }
 
         assertThat(run(words.toArray(String[]::new))).isEqualTo(exitCode);
         assertThat(LockstepMapper.json().readTree(text(out)).path("status").asText())
