@@ -246,8 +246,7 @@ public final class Reshaping {
                     && NumericAxis.of(
                                     label,
                                     Lists.transform(group, row -> row.labels().get(index)))
-                            .filter(tried -> Iterables.getLast(tried.values())
-                                    .equals(best.labels().get(index)))
+                            .filter(tried -> best.labels().get(index).equals(Iterables.getLast(tried.values())))
                             .isPresent();
             List<@Nullable Record> values = new ArrayList<>(best.values());
             values.add(place);
