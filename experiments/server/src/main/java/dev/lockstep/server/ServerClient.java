@@ -46,7 +46,7 @@ public interface ServerClient {
 
     /**
      * Returns whether this instance can still be used after an operation had an unknown outcome. If false, the default,
-     * it is closed and replaced. Return true to test the reconnection logic of a client library.
+     * it is closed and replaced, and so are the idle instances of the same client machine. Return true to test the reconnection logic of a client library.
      */
     default boolean isUsable() {
         return false;
