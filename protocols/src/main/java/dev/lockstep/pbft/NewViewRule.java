@@ -19,7 +19,7 @@ public sealed interface NewViewRule permits CertificateRule, QuorumRule {
     static NewViewRule of(PbftOptions options, Quorums quorums) {
         return options.authentication() == PbftOptions.Authentication.SIGNATURES
                 ? new CertificateRule(quorums, ServiceState.GENESIS_DIGEST)
-                : new QuorumRule(quorums);
+                : new QuorumRule(quorums, options.log().watermarkDistance());
     }
 
     /**

@@ -23,8 +23,10 @@ import org.jspecify.annotations.Nullable;
 public final class QuorumRule implements NewViewRule {
 
     private final Quorums quorums;
+    private final long watermarkDistance;
 
-    public QuorumRule(Quorums quorums) {
+    public QuorumRule(Quorums quorums, long watermarkDistance) {
+        this.watermarkDistance = watermarkDistance;
         this.quorums = quorums;
     }
 
@@ -49,7 +51,10 @@ public final class QuorumRule implements NewViewRule {
         long last = stable.sequence();
         for (ViewChange viewChange : viewChanges) {
             List<Prepared> prepared = viewChange.prepared();
-            if (!prepared.isEmpty()) {
+            // A quorum has not passed the checkpoint, so nothing has committed more than one log beyond it. A faulty
+            // replica that claims a distant log could otherwise fill the view with any number of null batches.
+            boolean isNear = viewChange.stableSequence() - stable.sequence() <= watermarkDistance;
+            if (isNear && !prepared.isEmpty()) {
                 last = Math.max(last, prepared.get(prepared.size() - 1).sequence());
             }
         }

@@ -8,8 +8,10 @@ import dev.lockstep.pbft.ClientMessage.Request;
 import dev.lockstep.pbft.OrderingMessage.PrePrepare;
 import dev.lockstep.pbft.OrderingMessage.Prepare;
 import dev.lockstep.pbft.PbftOptions.Authentication;
+import dev.lockstep.pbft.ViewMessage.Held;
 import dev.lockstep.pbft.ViewMessage.Prepared;
 import dev.lockstep.pbft.ViewMessage.ViewChange;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -20,6 +22,40 @@ class ViewChangeTest {
     private static final long TIMEOUT = OPTIONS.viewChangeTimeout().toNanos();
 
     // starting and joining a view change
+
+    @Test
+    void aReplicaThatTooManyFaultyOnesHaveLedToTheLastViewStaysThere() {
+        ReplicaUnderTest backup = new ReplicaUnderTest(2, 4, OPTIONS);
+        backup.receive(0, backup.viewChange(0, Long.MAX_VALUE));
+        backup.receive(1, backup.viewChange(1, Long.MAX_VALUE));
+
+        backup.expire(PbftTimer.VIEW_CHANGE);
+        backup.expire(PbftTimer.VIEW_CHANGE);
+
+        assertThat(backup.replica().view()).isEqualTo(Long.MAX_VALUE);
+    }
+
+    @Test
+    void aDistantClaimDoesNotFillANewViewWithNullBatches() {
+        ReplicaUnderTest four = new ReplicaUnderTest(1, 4, OPTIONS);
+        long far = 1 << 20;
+        ViewChange lie = new ViewChange(
+                1,
+                List.of(new Held(far, 5)),
+                List.of(),
+                List.of(new Prepared(far + 1, 0, 7, null)),
+                List.of(),
+                0,
+                four.key(0).signature());
+
+        NewViewRule.Decision decision = NewViewRule.of(OPTIONS, Quorums.of(4))
+                .decide(List.of(lie, four.viewChange(1, 1), four.viewChange(2, 1), four.viewChange(3, 1)));
+
+        assertThat(decision)
+                .isNotNull()
+                .extracting(NewViewRule.Decision::lastSequence)
+                .isEqualTo(0L);
+    }
 
     @Test
     void aBackupThatWaitsTooLongForARequestAsksForTheNextView() {

@@ -4,7 +4,6 @@ import static dev.lockstep.node.NodeAssertions.checkNot;
 
 import dev.lockstep.pbft.ClientMessage;
 import dev.lockstep.pbft.ClientMessage.Reply;
-import dev.lockstep.pbft.PbftEvent;
 import dev.lockstep.pbft.Votes;
 import dev.lockstep.protocol.Invoke;
 import dev.lockstep.protocol.Operation;
@@ -27,6 +26,7 @@ final class OutstandingRequest {
     static final int NONE = -1;
 
     final int number;
+    final ReplyAudit audit = new ReplyAudit();
     long timestamp;
     boolean readOnly;
     long invokedNanos;
@@ -111,6 +111,7 @@ final class OutstandingRequest {
 
     /** Marks the lane as idle. */
     void end() {
+        audit.clear();
         invoke = null;
         timeoutId++;
     }
@@ -167,12 +168,6 @@ final class OutstandingRequest {
             substitute = reply.replica();
         }
         return result;
-    }
-
-    /** Returns an event that lists the replicas whose replies match the given one. */
-    PbftEvent.Believed replyCertificate(Reply reply) {
-        return new PbftEvent.Believed(
-                number, timestamp, !readOnly, committed.voters(reply.resultDigest()), all.voters(vote(reply)));
     }
 
     /**

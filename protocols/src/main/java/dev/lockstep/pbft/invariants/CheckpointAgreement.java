@@ -40,12 +40,4 @@ final class CheckpointAgreement extends PbftInvariant {
             checkpoints.pollFirstEntry();
         }
     }
-
-    /** Returns whether a correct replica has taken this checkpoint, or it is too old to tell. */
-    boolean mayExist(long sequence, long digest) {
-        Checkpoint known = checkpoints.get(sequence);
-        return known == null
-                ? checkpoints.size() == MAX_CHECKPOINTS && sequence < checkpoints.firstKey()
-                : known.digest == digest;
-    }
 }

@@ -11,7 +11,6 @@ import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.BiPredicate;
 
 /**
  * Compares what a correct node concludes from messages with what the other replicas have done:
@@ -20,7 +19,6 @@ import java.util.function.BiPredicate;
  *   <li>It rejects no view-change or new-view message of a correct replica.
  *   <li>With MACs, a new view contains no forged view-change message, and a primary uses only those that a quorum has
  *       received (TOCS §4.5.2, §4.5.4).
- *   <li>It fetches only a checkpoint that a correct replica has taken (thesis §5.3.2).
  *   <li>A correct replica's reply reports a commit only if the request has been executed (thesis §5.1.2).
  * </ul>
  *
@@ -33,7 +31,6 @@ final class ClaimsAreTrue extends PbftInvariant {
     private final Quorums quorums;
     private final FaultyReplicas faulty;
     private final IssuedRequests requests;
-    private final BiPredicate<Long, Long> mayBeCheckpoint;
 
     /** The replicas that built a view-change message or received it from its sender, by view and digest. */
     private final TreeMap<Long, Map<Long, BitSet>> holders = new TreeMap<>();
@@ -45,18 +42,12 @@ final class ClaimsAreTrue extends PbftInvariant {
     private boolean isIncomparable;
     private long forgottenView;
 
-    ClaimsAreTrue(
-            PbftOptions options,
-            Quorums quorums,
-            FaultyReplicas faulty,
-            IssuedRequests requests,
-            BiPredicate<Long, Long> mayBeCheckpoint) {
+    ClaimsAreTrue(PbftOptions options, Quorums quorums, FaultyReplicas faulty, IssuedRequests requests) {
         super("claims-are-true", PbftEvent.NewViewAccepted.class, PbftEvent.Believed.class);
         this.options = options;
         this.quorums = quorums;
         this.faulty = faulty;
         this.requests = requests;
-        this.mayBeCheckpoint = mayBeCheckpoint;
         startViews = new long[quorums.replicas()];
     }
 
@@ -87,14 +78,6 @@ final class ClaimsAreTrue extends PbftInvariant {
                     .rule("correct-message-rejected")
                     .nodes(node, rejected.author())
                     .term(rejected.view());
-        } else if (event instanceof PromiseEvent.FetchStarted fetch
-                && appliesTo(node)
-                && !mayBeCheckpoint.test(fetch.sequence(), fetch.digest())) {
-            throw violation("replica " + node + " fetches a checkpoint at batch " + fetch.sequence()
-                            + " that no correct replica has taken")
-                    .rule("unknown-checkpoint")
-                    .nodes(node)
-                    .index(fetch.sequence());
         }
     }
 

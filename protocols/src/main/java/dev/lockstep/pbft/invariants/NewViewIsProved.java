@@ -2,6 +2,7 @@ package dev.lockstep.pbft.invariants;
 
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.pbft.Certificate;
+import dev.lockstep.pbft.NewView;
 import dev.lockstep.pbft.OrderingMessage;
 import dev.lockstep.pbft.OrderingMessage.Checkpoint;
 import dev.lockstep.pbft.OrderingMessage.PrePrepare;
@@ -16,9 +17,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Checks that a replica enters a view only with view-change messages for that view from a quorum of distinct replicas.
- * If the messages are signed, each must prove its stable checkpoint and its prepared batches (OSDI'99 §4.4). The check
- * is independent of the replicas' own validation.
+ * Checks that a replica enters a view only with a new-view message of its primary, and view-change messages for that
+ * view from a quorum of distinct replicas. If the messages are signed, each must prove its stable checkpoint and its
+ * prepared batches (OSDI'99 §4.4). The check is independent of the replicas' own validation.
  */
 final class NewViewIsProved extends PbftInvariant {
 
@@ -45,13 +46,20 @@ final class NewViewIsProved extends PbftInvariant {
             return;
         }
         long view = accepted.newView().view();
+        int primary = RequiredPrimary.of(view, replicas);
+        NewView newView = accepted.newView();
+        if (newView.replica() != primary
+                || (node != primary && !newView.authenticator().shows(node, primary, newView.signedContent()))) {
+            throw unproved(node, view, "entered view " + view + " with a new-view message that is not from its primary")
+                    .rule("not-from-primary");
+        }
         BitSet senders = new BitSet();
         for (ViewChange viewChange : accepted.viewChanges()) {
             if (viewChange.view() == view && isReplica(viewChange.replica())) {
                 senders.set(viewChange.replica());
             }
             // a replica does not validate its own message
-            if (accepted.newView() instanceof SignedNewView && viewChange.replica() != node) {
+            if (newView instanceof SignedNewView && viewChange.replica() != node) {
                 checkProofs(node, viewChange, "entered view " + view + " with");
             }
         }

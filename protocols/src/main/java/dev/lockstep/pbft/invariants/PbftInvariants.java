@@ -70,7 +70,7 @@ public final class PbftInvariants implements CompositeInvariant {
         orderCheck = new TotalOrder(cluster, committed, batches);
         proofCheck = new NewViewIsProved(replicas, quorums.faulty());
         CheckpointAgreement checkpointAgreement = new CheckpointAgreement();
-        claimCheck = new ClaimsAreTrue(options, quorums, faulty, issued, checkpointAgreement::mayExist);
+        claimCheck = new ClaimsAreTrue(options, quorums, faulty, issued);
         invariants = List.of(
                 new PreparedAgreement(committed, batches),
                 new Agreement(committed, batches),
@@ -90,9 +90,11 @@ public final class PbftInvariants implements CompositeInvariant {
                 new NewViewFollows(replicas, quorums.faulty(), faulty, batches),
                 new RemembersCommits(evidence, faulty, batches),
                 proofCheck,
-                new VotesAreCast(replicas, faulty),
+                new VotesAreCast(replicas, quorums.faulty(), faulty),
                 new RemembersPromises(options, quorums, evidence, faulty),
                 new Watermarks(replicas, faulty),
+                new FollowsItsView(replicas, faulty),
+                new CheckpointCertificates(replicas, quorums.faulty(), faulty),
                 new ReplyQuorums(options, replicas, quorums.faulty()),
                 claimCheck);
         byEvent = new ClassTable<>(kind -> invariants.stream()

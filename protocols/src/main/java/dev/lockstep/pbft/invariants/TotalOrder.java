@@ -25,6 +25,7 @@ final class TotalOrder extends PbftInvariant {
         super(
                 "total-order",
                 PbftEvent.Executed.class,
+                PbftEvent.ExecutedTentatively.class,
                 PbftEvent.StateTransferred.class,
                 PbftEvent.Recovered.class,
                 PbftEvent.RecoveryCompleted.class);
@@ -51,12 +52,7 @@ final class TotalOrder extends PbftInvariant {
     void check(int node, PbftEvent event) {
         if (event instanceof PbftEvent.Executed execution) {
             long sequence = execution.sequence();
-            if (sequence != executed[node] + 1) {
-                throw violation("replica " + node + " executed batch " + sequence + " after " + executed[node])
-                        .rule("out-of-order")
-                        .nodes(node)
-                        .index(sequence, executed[node]);
-            }
+            requireNext(node, sequence);
             executed[node] = sequence;
             PbftEvent.Committed early = earlyCommits.get(node).isEmpty()
                     ? null
@@ -67,6 +63,8 @@ final class TotalOrder extends PbftInvariant {
             if (committed.digest(sequence) != execution.batch().digest() && sequence > committed.horizon()) {
                 throw uncommitted(node, sequence, execution.batch().digest());
             }
+        } else if (event instanceof PbftEvent.ExecutedTentatively tentative) {
+            requireNext(node, tentative.sequence());
         } else if (event instanceof PbftEvent.StateTransferred transferred) {
             if (transferred.sequence() <= executed[node]) {
                 throw violation("replica " + node + " rolled back from batch " + executed[node]
@@ -80,6 +78,15 @@ final class TotalOrder extends PbftInvariant {
             executed[node] = recovered.sequence();
         } else if (event instanceof PbftEvent.RecoveryCompleted completed) {
             executed[node] = completed.executed();
+        }
+    }
+
+    private void requireNext(int node, long sequence) {
+        if (sequence != executed[node] + 1) {
+            throw violation("replica " + node + " executed batch " + sequence + " after " + executed[node])
+                    .rule("out-of-order")
+                    .nodes(node)
+                    .index(sequence, executed[node]);
         }
     }
 

@@ -6,16 +6,19 @@ import dev.lockstep.pbft.PromiseEvent;
 import dev.lockstep.pbft.PromiseEvent.LogRecovered;
 import dev.lockstep.pbft.ViewMessage.PrePrepared;
 import dev.lockstep.pbft.ViewMessage.Prepared;
+import dev.lockstep.pbft.ViewMessage.ViewChange;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that a certificate is true (OSDI'99 §4.2): each correct backup in a prepared certificate has accepted that batch
  * in that view, and each correct replica in a commit certificate has prepared it. {@link OrderedByPrimary} checks the
- * pre-prepare.
+ * pre-prepare. Likewise, a view-change message reports only what its sender has accepted and prepared (TOCS §4.5.1),
+ * and a restart recovers as prepared only what a quorum may have accepted.
  */
 final class VotesAreCast extends PbftInvariant {
     private final int replicas;
+    private final int f;
     private final FaultyReplicas faulty;
     private final RecentSequences<Support> bySequence = new RecentSequences<>();
 
@@ -30,9 +33,10 @@ final class VotesAreCast extends PbftInvariant {
             BitSet prepared,
             @Nullable Support next) {}
 
-    VotesAreCast(int replicas, FaultyReplicas faulty) {
+    VotesAreCast(int replicas, int f, FaultyReplicas faulty) {
         super("votes-are-cast", PbftEvent.Accepted.class, PbftEvent.Vouched.class);
         this.replicas = replicas;
+        this.f = f;
         this.faulty = faulty;
     }
 
@@ -44,13 +48,60 @@ final class VotesAreCast extends PbftInvariant {
     @Override
     void checkPromise(int node, PromiseEvent event) {
         if (event instanceof LogRecovered log) {
-            known.set(node);
             for (PrePrepared entry : log.prePrepared()) {
                 support(entry.sequence(), entry.view(), entry.digest()).accepted.set(node);
             }
             for (Prepared entry : log.prepared()) {
-                support(entry.sequence(), entry.view(), entry.digest()).prepared.set(node);
+                Support support = support(entry.sequence(), entry.view(), entry.digest());
+                // a process may be killed after it has stored an entry and before it has reported it
+                if (!support.prepared.get(node) && !mayBePrepared(support)) {
+                    reject(node, "recovers", entry.sequence(), entry.view(), "prepared");
+                }
+                support.prepared.set(node);
             }
+            known.set(node);
+        } else if (event instanceof PromiseEvent.ViewChangeBuilt built) {
+            checkReport(node, built.message());
+        }
+    }
+
+    private boolean mayBePrepared(Support support) {
+        int possible = 0;
+        for (int replica = 0; replica < replicas; replica++) {
+            boolean isPrimary = replica == RequiredPrimary.of(support.view, replicas);
+            possible += isPrimary || support.accepted.get(replica) || faulty.wasFaulty(replica) ? 1 : 0;
+        }
+        return 2 * possible > replicas + f;
+    }
+
+    private void checkReport(int node, ViewChange message) {
+        for (Prepared entry : message.prepared()) {
+            if (!support(entry.sequence(), entry.view(), entry.digest())
+                    .prepared
+                    .get(node)) {
+                reject(node, "reports", entry.sequence(), entry.view(), "prepared");
+            }
+        }
+        for (PrePrepared entry : message.prePrepared()) {
+            // a primary also reports the choices in its new-view message
+            if (RequiredPrimary.of(entry.view(), replicas) != node
+                    && !support(entry.sequence(), entry.view(), entry.digest())
+                            .accepted
+                            .get(node)) {
+                reject(node, "reports", entry.sequence(), entry.view(), "accepted");
+            }
+        }
+    }
+
+    /** Fails unless the replica's history for this sequence number is unknown. */
+    private void reject(int node, String action, long sequence, long view, String stage) {
+        if (known.get(node) && !faulty.wasFaulty(node) && bySequence.covers(sequence)) {
+            throw violation("replica " + node + " " + action + " a batch " + sequence + " of view " + view + " as "
+                            + stage + ", which it never was")
+                    .rule("falsely-" + stage)
+                    .nodes(node)
+                    .index(sequence)
+                    .term(view);
         }
     }
 

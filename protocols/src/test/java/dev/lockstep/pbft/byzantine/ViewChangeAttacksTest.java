@@ -185,7 +185,7 @@ class ViewChangeAttacksTest {
     /** The new-view of replica 1 for a view of its own. */
     private NewView newView(long view) {
         List<ViewChange> viewChanges = List.of(viewChange(view, 0), viewChange(view, 1), viewChange(view, 2));
-        NewViewRule.Decision decision = new QuorumRule(Quorums.of(4)).decide(viewChanges);
+        NewViewRule.Decision decision = new QuorumRule(Quorums.of(4), 8).decide(viewChanges);
         assertThat(decision).isNotNull();
         return four.shown(new CodedNewView(
                 view,

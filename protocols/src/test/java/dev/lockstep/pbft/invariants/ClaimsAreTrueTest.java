@@ -48,25 +48,17 @@ class ClaimsAreTrueTest {
     }
 
     @Test
-    void aResumedClusterMayFetchACheckpointOfAnEarlierRun() {
+    void aResumedClusterMayRejectMessagesOfAnEarlierRun() {
         observe(3, started(128));
-        observe(0, new PromiseEvent.FetchStarted(128, 5));
-    }
-
-    @Test
-    void onlyARealCheckpointIsFetched() {
-        violates("no correct replica has taken", 0, new PromiseEvent.FetchStarted(128, 5));
-        observe(1, new PbftEvent.CheckpointTaken(128, 5));
-        observe(0, new PromiseEvent.FetchStarted(128, 5));
-        violates("no correct replica has taken", 0, new PromiseEvent.FetchStarted(128, 6));
+        observe(0, REJECTED);
     }
 
     @Test
     void aNewViewContainsOnlyViewChangesThatWereSentAndThatAQuorumHas() {
         List<ViewChange> messages = List.of(four.viewChange(0, 1), four.viewChange(1, 1), four.viewChange(2, 1));
         PbftEvent newView = new PbftEvent.NewViewAccepted(
-                new CodedNewView(
-                        1, List.of(), new Held(0, 0), List.of(), 1, four.key(1).codes(3)),
+                four.shown(new CodedNewView(
+                        1, List.of(), new Held(0, 0), List.of(), 1, four.key(1).codes(3))),
                 messages);
         violates("that replica 0 never sent", 2, newView);
 

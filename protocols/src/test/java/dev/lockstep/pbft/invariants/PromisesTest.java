@@ -67,7 +67,7 @@ class PromisesTest {
     void aRestartRecoversTheRequestedViewAndTheAnnouncedCheckpoint() {
         observe(0, new PbftEvent.ViewChangeTaken(1, 1, 7));
         violates("after requesting view 1", 1, restart(P, Q));
-        observe(0, new PromiseEvent.CheckpointReceived(2, 4));
+        observe(0, new PromiseEvent.CheckpointReceived(2, 4, 0));
         violates("without the checkpoint", 2, restart(P, Q));
     }
 
