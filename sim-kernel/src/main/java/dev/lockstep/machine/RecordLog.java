@@ -37,8 +37,11 @@ final class RecordLog {
     RecordLog copy() {
         RecordLog copy = new RecordLog();
         copy.first = first;
-        for (int index = head; index < head + count; index++) {
-            copy.append(recordAt(index), sizeAt(index));
+        copy.head = head;
+        copy.count = count;
+        copy.pages = new Page[pages.length];
+        for (int number = 0; number < pages.length && pages[number] != null; number++) {
+            copy.pages[number] = new Page(pages[number].records.clone(), pages[number].sizes.clone());
         }
         return copy;
     }

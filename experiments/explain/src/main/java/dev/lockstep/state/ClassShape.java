@@ -1,5 +1,7 @@
 package dev.lockstep.state;
 
+import com.google.common.primitives.Ints;
+import com.google.common.primitives.Longs;
 import dev.lockstep.hosting.Hosting;
 import dev.lockstep.node.Derived;
 import dev.lockstep.node.KeyField;
@@ -40,6 +42,7 @@ import org.jspecify.annotations.Nullable;
  * @param isJdk whether it belongs to the JDK, whose fields cannot be read
  * @param isGuest whether it belongs to a library with threads. Its code must run only on those threads, so none of its
  *     methods is called.
+ * @param isContainer whether it has {@linkplain #elementsOf elements} or is {@linkplain #asMap a map}
  * @param isInfrastructure whether it belongs to the host, or holds code rather than state
  */
 record ClassShape(
@@ -51,6 +54,7 @@ record ClassShape(
         boolean isFinal,
         boolean isJdk,
         boolean isGuest,
+        boolean isContainer,
         boolean isInfrastructure) {
 
     private static final String THREAD_RUNTIME = "dev.lockstep.threads.";
@@ -87,6 +91,7 @@ record ClassShape(
                         false,
                         false,
                         false,
+                        hasElements(type),
                         false);
             }
         }
@@ -117,24 +122,30 @@ record ClassShape(
     static @Nullable Iterable<?> elementsOf(Object object) {
         if (object instanceof Object[] array) {
             return Arrays.asList(array);
+        } else if (object instanceof long[] numbers) {
+            // reflection reads the elements of an array many times slower
+            return (Iterable<Long>) Longs.asList(numbers)::iterator;
+        } else if (object instanceof int[] numbers) {
+            return (Iterable<Integer>) Ints.asList(numbers)::iterator;
         } else if (object.getClass().isArray()) {
             return (Iterable<Object>) () -> IntStream.range(0, Array.getLength(object))
                     .mapToObj(index -> Array.get(object, index))
                     .iterator();
-        }
-        if (object instanceof ListView view) {
+        } else if (!isContainer(object)) {
+            return null;
+        } else if (object instanceof ListView view) {
             return view.toList();
         }
-        return object instanceof Collection<?> items && !of(object).isGuest ? items : null;
+        return object instanceof Collection<?> items ? items : null;
     }
 
     /** Returns an object as a map whose methods may be called, or null. */
     static @Nullable Map<?, ?> asMap(Object object) {
-        return object instanceof Map<?, ?> map && !of(object).isGuest ? map : null;
+        return isContainer(object) && object instanceof Map<?, ?> map ? map : null;
     }
 
     static boolean isContainer(Object object) {
-        return asMap(object) != null || elementsOf(object) != null;
+        return of(object).isContainer;
     }
 
     /** Returns the content of a JDK class that holds one value, and any other object unchanged. */
@@ -184,7 +195,14 @@ record ClassShape(
                 fields.stream().allMatch(field -> Modifier.isFinal(field.getModifiers())),
                 isJdk(type),
                 isGuest(type),
+                hasElements(type),
                 isInfrastructure(type));
+    }
+
+    private static boolean hasElements(Class<?> type) {
+        return type.isArray()
+                || ListView.class.isAssignableFrom(type)
+                || ((Map.class.isAssignableFrom(type) || Collection.class.isAssignableFrom(type)) && !isGuest(type));
     }
 
     private static String nameOf(Class<?> type) {

@@ -10,10 +10,10 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -29,7 +29,8 @@ public final class Digests {
     /** A smaller number in a field named like a digest is a count or a placeholder. */
     private static final long MIN_MAGNITUDE = 1L << 32;
 
-    private static final Pattern BLOCK = Pattern.compile(".*(block|parent)(id)?");
+    private static final Pattern DIGEST_NAME = Pattern.compile("(?i).*((digest|hash).*|(block|parent)(id)?)");
+    private static final Map<String, Boolean> IS_DIGEST_NAME = new ConcurrentHashMap<>();
 
     private static final int MAX_COMMANDS = 2;
 
@@ -66,10 +67,8 @@ public final class Digests {
         if (!(value instanceof Long number) || (number > -MIN_MAGNITUDE && number < MIN_MAGNITUDE)) {
             return false;
         }
-        String name = field.toLowerCase(Locale.ROOT);
-        return name.contains("digest")
-                || name.contains("hash")
-                || BLOCK.matcher(name).matches();
+        return IS_DIGEST_NAME.computeIfAbsent(
+                field, name -> DIGEST_NAME.matcher(name).matches());
     }
 
     /** Returns the commands that a digest stands for; none if they are unknown. */
@@ -111,15 +110,17 @@ public final class Digests {
     private void learnNewMessages() {
         Iterator<?> messages = newMessages.get().iterator();
         if (messages.hasNext()) {
-            Iterators.filter(messages, Sets.newIdentityHashSet()::add).forEachRemaining(this::learn);
+            Iterators.filter(Iterators.filter(messages, this::mayHaveDigest), Sets.newIdentityHashSet()::add)
+                    .forEachRemaining(this::learn);
         }
+    }
+
+    private boolean mayHaveDigest(Object message) {
+        return missesByType.getOrDefault(message.getClass(), 0) != MAX_MISSES;
     }
 
     private void learn(Object message) {
         int misses = missesByType.getOrDefault(message.getClass(), 0);
-        if (misses == MAX_MISSES) {
-            return;
-        }
         List<Map.Entry<Long, Object>> holders = new ArrayList<>();
         Parts.visit(message, (unused, part) -> {
             if (!ClassShape.isScalar(part)) {

@@ -156,6 +156,8 @@ public final class FieldTree {
     private final Deque<Slot> pending = new ArrayDeque<>();
     private final Set<String> omissions = new LinkedHashSet<>();
     private List<Slot> slots = new ArrayList<>();
+    private final String omittedElements;
+    private final String omittedFields;
     private long update;
     private long work;
 
@@ -163,6 +165,9 @@ public final class FieldTree {
         this.limits = limits;
         this.digests = digests;
         this.listener = listener;
+        this.omittedElements = "all but " + limits.elements() + " elements of larger collections";
+        this.omittedFields =
+                "fields beyond " + limits.values() + " values per node or " + MAX_DEPTH + " levels of nesting";
     }
 
     /** Reads a node once. */
@@ -236,7 +241,7 @@ public final class FieldTree {
                 Field field = shape.fields().get(i);
                 Object part = ClassShape.read(field, value);
                 // a final reference to an object that is listed elsewhere only connects the node's components
-                if (!Modifier.isFinal(field.getModifiers()) || !seen.containsKey(part)) {
+                if (!Modifier.isFinal(field.getModifiers()) || ClassShape.isScalar(part) || !seen.containsKey(part)) {
                     visit(slot, field.getName(), part, i < shape.keyFields());
                 }
             }
@@ -254,7 +259,7 @@ public final class FieldTree {
             set(slot, ClassShape.of(value).name() + " " + ContentText.UNREADABLE, null);
         }
         if (slot.isTruncated) {
-            omissions.add("all but " + limits.elements() + " elements of larger collections");
+            omissions.add(omittedElements);
         }
         elements.forEach(element -> visit(slot, element.getKey(), ClassShape.unboxed(element.getValue()), false));
     }
@@ -301,12 +306,11 @@ public final class FieldTree {
 
     private void visit(Slot parent, Object key, @Nullable Object value, boolean isKey) {
         work++;
-        if (value != null && ClassShape.of(value).isInfrastructure()) {
+        if (value != null && !ClassShape.isScalar(value) && ClassShape.of(value).isInfrastructure()) {
             return;
         } else if (slots.size() >= limits.values() || parent.depth == MAX_DEPTH) {
             parent.isTruncated = true;
-            omissions.add(
-                    "fields beyond " + limits.values() + " values per node or " + MAX_DEPTH + " levels of nesting");
+            omissions.add(omittedFields);
             return;
         }
         Slot slot = child(parent, ClassShape.isScalar(key) ? key : ContentText.of(key, MAX_KEY_LENGTH));

@@ -24,7 +24,7 @@ record DataFlow(
 
     /** A first slice, from messages and protocol events alone, selects where to read the state that refines it. */
     static DataFlow of(Recording recording, int stateEvents, ProgressListener progress) {
-        TracedValues values = new TracedValues(recording);
+        TracedValues values = recording.values();
         ByteTrace bytes = recording.bytes().orElse(null);
         if (bytes != null) {
             return ofServers(recording, values, bytes, stateEvents);

@@ -196,12 +196,15 @@ final class EventGraph {
     }
 
     private static <T> List<T> withKey(List<T> sorted, ToLongFunction<T> key, long wanted) {
-        return sorted.subList(countBelow(sorted, key, wanted), countBelow(sorted, key, wanted + 1));
+        int from = countBelow(sorted, key, wanted);
+        int to = from;
+        while (to < sorted.size() && key.applyAsLong(sorted.get(to)) == wanted) {
+            to++;
+        }
+        return sorted.subList(from, to);
     }
 
     private static <T> int countBelow(List<T> sorted, ToLongFunction<T> key, long limit) {
-        return -1
-                - Collections.binarySearch(
-                        Lists.transform(sorted, key::applyAsLong), limit, (one, other) -> one < other ? -1 : 1);
+        return -1 - Collections.binarySearch(sorted, null, (item, unused) -> key.applyAsLong(item) < limit ? -1 : 1);
     }
 }

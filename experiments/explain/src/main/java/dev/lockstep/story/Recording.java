@@ -68,6 +68,7 @@ public final class Recording {
     private final Supplier<ViolationScope> scope = Suppliers.memoize(this::findScope);
     private final Supplier<EventGraph> graph = Suppliers.memoize(() -> new EventGraph(recorder()));
     private final Supplier<IndexEvents> indexEvents = Suppliers.memoize(() -> new IndexEvents(this, scope().indexes()));
+    private final Supplier<TracedValues> values = Suppliers.memoize(() -> new TracedValues(this));
     private final Supplier<MessageTrace> messages = Suppliers.memoize(() -> new MessageTrace(this));
     private final Supplier<Story> trace = Suppliers.memoize(() -> build(usualSentences()));
     private final Supplier<Optional<ByteTrace>> bytes = Suppliers.memoize(this::followBytes);
@@ -244,7 +245,7 @@ public final class Recording {
      * with what each node is waiting for.
      */
     public Story story(int sentences) {
-        Story story = build(sentences);
+        Story story = sentences == usualSentences() ? trace() : build(sentences);
         List<String> details = details();
         return details.isEmpty() ? story : story.followedBy(details);
     }
@@ -499,6 +500,10 @@ public final class Recording {
 
     IndexEvents indexEvents() {
         return indexEvents.get();
+    }
+
+    TracedValues values() {
+        return values.get();
     }
 
     Digests digests() {

@@ -37,7 +37,7 @@ final class ViolationRounds {
 
     ViolationRounds(Recording recording) {
         this.recording = recording;
-        this.values = new TracedValues(recording);
+        this.values = recording.values();
         // other protocols also report hashes of their entries
         this.isBftFailure = recording.violation() != null
                 && (!recording.recorder().deviations().periods().isEmpty()
@@ -63,8 +63,9 @@ final class ViolationRounds {
 
     /** Collects the messages from the first one that concerns the violation. */
     private void scan() {
+        long end = recording.focusEvent();
         for (Dispatch event : recording.graph().dispatches()) {
-            if (event.event() > recording.focusEvent() || !recording.cluster().isReplica(event.node())) {
+            if (event.event() > end || !recording.cluster().isReplica(event.node())) {
                 continue;
             }
             Message previous = null;

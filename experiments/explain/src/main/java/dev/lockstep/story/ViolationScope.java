@@ -18,6 +18,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,8 @@ final class ViolationScope {
 
     /** Keys and other strings match whatever their field is called. */
     private static final String STRING = "";
+
+    private static final Map<String, String> KINDS = new ConcurrentHashMap<>();
 
     private record Subject(String kind, Object value) {}
 
@@ -91,9 +94,9 @@ final class ViolationScope {
     }
 
     private static boolean hasField(Object value, String name) {
-        List<String> names = new ArrayList<>();
-        Parts.fields(value, (field, part) -> names.add(field));
-        return names.contains(name);
+        boolean[] isFound = {false};
+        Parts.fields(value, (field, part) -> isFound[0] |= field.equals(name));
+        return isFound[0];
     }
 
     /** Returns false for an event that counts heights if the violation counts log entries, and vice versa. */
@@ -197,9 +200,12 @@ final class ViolationScope {
         if (subjects.isEmpty() || !countsLike(event)) {
             return 0;
         }
-        Set<Subject> shared = new LinkedHashSet<>();
-        read(event, shared::add);
-        shared.retainAll(subjects);
+        List<Subject> shared = new ArrayList<>(0);
+        read(event, subject -> {
+            if (subjects.contains(subject) && !shared.contains(subject)) {
+                shared.add(subject);
+            }
+        });
         return shared.size();
     }
 
@@ -228,6 +234,10 @@ final class ViolationScope {
      * operation.
      */
     private static String kindOf(String field) {
+        return KINDS.computeIfAbsent(field, ViolationScope::classify);
+    }
+
+    private static String classify(String field) {
         int end = stemLength(field);
         String word = field.substring(wordStart(field, end), end).toLowerCase(Locale.ROOT);
         return switch (word) {
