@@ -110,8 +110,8 @@ final class FaultText {
      * Extends the reason why a fault had no effect with the types seen in the run, if {@code type} is not among them.
      */
     static String withUnknownType(String reason, String type, TypeNames types) {
-        List<String> known = List.copyOf(types.known());
         String name = TypeNames.matchedBy(type);
+        List<String> known = types.hasOccurred(name) ? List.of() : List.copyOf(types.known());
         if (known.isEmpty() || known.contains(name)) {
             return reason;
         }

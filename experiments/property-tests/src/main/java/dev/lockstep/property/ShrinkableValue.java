@@ -1,8 +1,10 @@
 package dev.lockstep.property;
 
+import com.google.common.base.Suppliers;
 import dev.lockstep.shrink.Simplifier;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import net.jqwik.api.Shrinkable;
@@ -18,7 +20,10 @@ final class ShrinkableValue<T> implements Shrinkable<T> {
     private final T value;
     private final Simplifier<T> simplifier;
     private final int firstPass;
-    private final ShrinkingDistance distance;
+
+    /** Lazy, because only the values of a failed try are compared. */
+    private final Supplier<ShrinkingDistance> distance;
+
     private final TestClassLoader loader = TestClassLoader.ofThisThread();
     private volatile boolean isMinimal;
 
@@ -30,7 +35,7 @@ final class ShrinkableValue<T> implements Shrinkable<T> {
         this.value = value;
         this.simplifier = simplifier;
         this.firstPass = firstPass;
-        this.distance = ShrinkingDistance.of(simplifier.distance(value));
+        this.distance = Suppliers.memoize(() -> ShrinkingDistance.of(loader.call(() -> simplifier.distance(value))));
     }
 
     @Override
@@ -50,7 +55,7 @@ final class ShrinkableValue<T> implements Shrinkable<T> {
                 .boxed()
                 .flatMap(pass ->
                         passes.get(pass).apply(value).map(simpler -> new ShrinkableValue<T>(simpler, simplifier, pass)))
-                .filter(simpler -> simpler.distance.compareTo(distance) < 0)
+                .filter(simpler -> simpler.distance().compareTo(distance()) < 0)
                 .map(Function.identity());
         // jqwik reads the stream lazily, and reaches its end only if it rejects every candidate
         return Stream.concat(candidates, Stream.of(this).<Shrinkable<T>>flatMap(exhausted -> {
@@ -70,7 +75,7 @@ final class ShrinkableValue<T> implements Shrinkable<T> {
 
     @Override
     public ShrinkingDistance distance() {
-        return distance;
+        return distance.get();
     }
 
     @Override
@@ -85,6 +90,6 @@ final class ShrinkableValue<T> implements Shrinkable<T> {
 
     @Override
     public String toString() {
-        return value + " at " + distance;
+        return value + " at " + distance();
     }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.scenario.faults;
 
+import com.google.common.base.Suppliers;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.fault.FaultType;
@@ -9,7 +10,11 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +23,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FaultEnds {
 
-    private final Map<Fault, Start> starts = new HashMap<>();
+    /** Lazy, because hashing faults is slow and only simultaneous ones need their index. */
+    private final Supplier<Map<Fault, Integer>> indexes;
+
     private final Map<Kind, TreeSet<Start>> byKind = new HashMap<>();
 
     /**
@@ -34,11 +41,15 @@ public final class FaultEnds {
     public FaultEnds(FaultPlan plan) {
         for (int i = 0; i < plan.size(); i++) {
             Fault fault = plan.faults().get(i);
-            Start start = new Start(fault.at(), i);
-            starts.put(fault, start);
-            Kind kind = new Kind(FaultType.of(fault), FaultType.subjects(fault));
-            byKind.computeIfAbsent(kind, unseen -> new TreeSet<>(Start.ORDER)).add(start);
+            FaultType type = FaultType.of(fault);
+            if (type == FaultType.HEAL || type == FaultType.RESTART || type == FaultType.REBOOT) {
+                byKind.computeIfAbsent(new Kind(type, FaultType.subjects(fault)), unseen -> new TreeSet<>(Start.ORDER))
+                        .add(new Start(fault.at(), i));
+            }
         }
+        indexes = Suppliers.memoize(() -> IntStream.range(0, plan.size())
+                .boxed()
+                .collect(Collectors.toMap(plan.faults()::get, index -> index, Math::max)));
     }
 
     /**
@@ -70,7 +81,11 @@ public final class FaultEnds {
 
     private @Nullable Duration next(FaultType type, List<NodeTarget> nodes, Fault after) {
         TreeSet<Start> candidates = byKind.get(new Kind(type, nodes));
-        Start next = candidates == null ? null : candidates.higher(starts.get(after));
+        Start next = candidates == null ? null : candidates.ceiling(new Start(after.at(), 0));
+        if (candidates != null && next != null && next.at().equals(after.at())) {
+            next = candidates.higher(
+                    new Start(after.at(), Objects.requireNonNull(indexes.get().get(after))));
+        }
         return next == null ? null : next.at();
     }
 
