@@ -14,6 +14,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.IdentityHashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -22,6 +23,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.RandomAccess;
 import java.util.Set;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -267,41 +269,56 @@ public final class FieldTree {
     /** Adds the elements of a map, array or collection that are within the limits, and returns its size. */
     private int select(Object container, List<Map.Entry<Object, Object>> selected) {
         int maxScanned = limits.elements() * SCAN_FACTOR;
-        List<Map.Entry<Object, Object>> scanned = new ArrayList<>();
+        List<@Nullable Object> scanned = new ArrayList<>();
+        IntFunction<Object> keyAt;
         int size;
         if (container instanceof Map<?, ?> map) {
             size = map.size();
             boolean isReversed = map instanceof NavigableMap && size > maxScanned;
             Map<?, ?> source = isReversed ? ((NavigableMap<?, ?>) map).descendingMap() : map;
+            List<Object> keys = new ArrayList<>();
             for (Map.Entry<?, ?> entry : Iterables.limit(source.entrySet(), maxScanned)) {
-                scan(scanned, Objects.requireNonNullElse((Object) entry.getKey(), "null"), entry.getValue());
+                keys.add(Objects.requireNonNullElse((Object) entry.getKey(), "null"));
+                scanned.add(entry.getValue());
             }
-            scanned = isReversed ? Lists.reverse(scanned) : scanned;
+            if (isReversed) {
+                Collections.reverse(keys);
+                Collections.reverse(scanned);
+            }
+            keyAt = keys::get;
         } else {
             Iterable<?> elements = Objects.requireNonNull(ClassShape.elementsOf(container));
             size = elements instanceof Collection<?> collection ? collection.size() : Array.getLength(container);
             boolean growsAtEnd = container instanceof List && container instanceof RandomAccess;
-            int index = growsAtEnd ? Math.max(0, size - maxScanned) : 0;
-            for (Object element : Iterables.limit(Iterables.skip(elements, index), maxScanned)) {
-                scan(scanned, index++, element);
+            int first = growsAtEnd ? Math.max(0, size - maxScanned) : 0;
+            Iterator<?> rest = (first == 0 ? elements : Iterables.skip(elements, first)).iterator();
+            while (scanned.size() < maxScanned && rest.hasNext()) {
+                scanned.add(rest.next());
             }
+            keyAt = position -> first + position;
         }
-        int firstKept = scanned.size() - limits.elements();
-        for (int i = 0; i < scanned.size(); i++) {
-            if (i >= firstKept
-                    || (scanned.get(i).getKey() instanceof Number key
-                            && limits.indexes().contains(key.longValue()))) {
-                selected.add(scanned.get(i));
-            }
-        }
+        int present = keep(scanned, keyAt, selected);
         work += Math.min(size, maxScanned) / 4;
-        return size > maxScanned ? size : scanned.size();
+        return size > maxScanned ? size : present;
     }
 
-    private static void scan(List<Map.Entry<Object, Object>> scanned, Object key, @Nullable Object element) {
-        if (element != null) {
-            scanned.add(Map.entry(key, element));
+    /** Adds the last elements that are not null, and those at the wanted indexes. Returns how many are not null. */
+    private int keep(List<@Nullable Object> elements, IntFunction<Object> keyAt, List<Map.Entry<Object, Object>> kept) {
+        int present = 0;
+        for (int i = elements.size() - 1; i >= 0; i--) {
+            Object element = elements.get(i);
+            if (element != null && (++present <= limits.elements() || isWanted(keyAt, i))) {
+                kept.add(Map.entry(keyAt.apply(i), element));
+            }
         }
+        Collections.reverse(kept);
+        return present;
+    }
+
+    private boolean isWanted(IntFunction<Object> keyAt, int position) {
+        return !limits.indexes().isEmpty()
+                && keyAt.apply(position) instanceof Number key
+                && limits.indexes().contains(key.longValue());
     }
 
     private void visit(Slot parent, Object key, @Nullable Object value, boolean isKey) {
