@@ -50,10 +50,12 @@ public final class CapacitySweep {
      *
      * @param workers the maximum number of concurrent runs
      * @param progress is polled frequently
+     * @param work estimates the work of these searches and others
      * @param sinks supplies the sink for the runs of a cell
      * @throws CancellationException if the thread is interrupted
      */
-    public List<CellCapacity> run(int workers, ProgressListener progress, Function<Cell, SweepSink> sinks) {
+    public List<CellCapacity> run(
+            int workers, ProgressListener progress, SearchWork work, Function<Cell, SweepSink> sinks) {
         ProgressListener listener = ProgressListener.both(ProgressListener.cancellingWhen(() -> isOver), progress);
         // cells come first, because most runs of one search depend on the previous run
         int cellsAtOnce = Math.min(workers, cells.size());
@@ -61,7 +63,10 @@ public final class CapacitySweep {
         try {
             for (Cell cell : cells) {
                 pool.submit(() -> {
-                    CellCapacity found = search(cell, workers / cellsAtOnce, listener, sinks.apply(cell));
+                    CellCapacity found = search(
+                            cell,
+                            new SaturationSearch(
+                                    plans.get(cell.index()), workers / cellsAtOnce, listener, sinks.apply(cell), work));
                     finished.put(cell.index(), found);
                     return found;
                 });
@@ -76,14 +81,14 @@ public final class CapacitySweep {
         }
     }
 
-    private CellCapacity search(Cell cell, int workers, ProgressListener listener, SweepSink sink) {
-        SaturationSearch search = new SaturationSearch(plans.get(cell.index()), workers, listener, sink);
+    private CellCapacity search(Cell cell, SaturationSearch search) {
         try {
             return new CellCapacity(cell, naming(cell, hasCurves ? search::run : search::runWithoutCurve));
         } catch (SaturationFailedException failure) {
             // the sink has received the failed run
             return new CellCapacity(cell, null);
         } finally {
+            search.endWork();
             brackets.put(cell.index(), search.brackets());
         }
     }

@@ -15,12 +15,14 @@ import dev.lockstep.scenario.Disk;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.scenario.progress.WorkMeter;
 import dev.lockstep.sweep.RunFigures;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.sweep.SweepSink;
 import dev.lockstep.workload.ClosedLoop;
 import dev.lockstep.workload.Trace;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -90,6 +92,25 @@ class SaturationSearchTest {
         assertThat(highest.measures().get(RunFigures.OPERATIONS_PER_SECOND).mean())
                 .isCloseTo(1_000, within(15.0));
         assertThat(highest.measures().get(RunFigures.CPU_MAX).mean()).isGreaterThan(0.99);
+    }
+
+    @Test
+    void onceTheFirstSeedIsFoundTheExpectedWorkIsWithinHalfOfTheActual() {
+        SaturationPlan plan =
+                new SaturationPlan(shortQueue(), Seeds.range(1, 4), List.of("steady.mean<5ms"), 0.02, 1e6);
+        WorkMeter meter = new WorkMeter();
+        List<Double> totals = new ArrayList<>();
+        SweepSink sink = run -> {
+            if (run.result().seed() > 1) {
+                totals.add(meter.total());
+            }
+        };
+        SaturationSearch search = new SaturationSearch(plan, 1, ProgressListener.NONE, sink, new SearchWork(meter, 1));
+        search.run();
+        search.endWork();
+
+        assertThat(meter.total()).isCloseTo(meter.done(), within(1.0));
+        assertThat(totals.get(0)).isBetween(0.5 * meter.done(), 1.5 * meter.done());
     }
 
     @Test

@@ -13,6 +13,7 @@ import dev.lockstep.shrink.LastingReplay;
 import dev.lockstep.shrink.NotReproducedException;
 import dev.lockstep.shrink.ScenarioText;
 import dev.lockstep.shrink.ShrinkLimits;
+import dev.lockstep.shrink.ShrinkListener;
 import dev.lockstep.shrink.Shrinker;
 import dev.lockstep.shrink.Shrunk;
 import dev.lockstep.shrink.ShrunkFiles;
@@ -127,9 +128,8 @@ public final class ShrinkSession {
     }
 
     private Shrunk shrunk(Shrinker shrinker, Capsule capsule) {
-        try (ConsoleProgress progress = session.progress("shrinking", ConsoleProgress.Unit.RUNS)) {
-            return shrinker.shrink(
-                    capsule, (runs, steps) -> progress.reached(runs, 0, "faults and actions left: " + steps));
+        try (ConsoleProgress progress = session.progress(ConsoleProgress.Unit.RUNS)) {
+            return shrinker.showing(progress).shrink(capsule, ShrinkListener.NONE);
         }
     }
 

@@ -220,11 +220,11 @@ public final class Exploration {
         int mostRuns = isExpensive
                 ? MIN_SHRINKING_RUNS
                 : (int) Math.max(MIN_SHRINKING_RUNS, Math.min(MAX_SHRINKING_RUNS, affordable));
-        Shrinker shrinker = new Shrinker(new ShrinkLimits(mostRuns, shrinkingTime, workers)).boundingFirstRun(true);
-        progress.update("shrinking");
+        Shrinker shrinker = new Shrinker(new ShrinkLimits(mostRuns, shrinkingTime, workers))
+                .boundingFirstRun(true)
+                .showing(progress);
         try {
             return shrinker.shrink(failed, capsule.seed(), capsule.violation(), (tried, steps) -> {
-                progress.update("shrinking, run " + tried + "; faults and actions left: " + steps);
                 if (isExpensive && tried >= EXPENSIVE_SHRINKING_RUNS && steps <= Shrinker.READABLE_STEPS) {
                     shrinker.stop();
                 }

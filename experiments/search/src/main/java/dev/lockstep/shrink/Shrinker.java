@@ -9,6 +9,7 @@ import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Violation;
+import dev.lockstep.scenario.progress.ConsoleProgress;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.store.LogContext;
 import java.time.Duration;
@@ -48,6 +49,7 @@ public final class Shrinker {
     private Function<Scenario, Simplifier<Scenario>> simplifiers =
             scenario -> new ScenarioSimplifier(Frame.of(scenario));
     private Predicate<Scenario> isAllowed = scenario -> true;
+    private @Nullable ConsoleProgress progress;
     private volatile boolean isStopped;
 
     /** Creates a shrinker that applies the given limits to each failure. */
@@ -70,6 +72,13 @@ public final class Shrinker {
     public Shrinker constrainedBy(Simplifier<Scenario> simplifier, Predicate<Scenario> allowed) {
         simplifiers = scenario -> simplifier;
         isAllowed = allowed;
+        return this;
+    }
+
+    /** Shows the first run, the candidates and the time limit on a progress line. */
+    @Internal
+    public Shrinker showing(ConsoleProgress line) {
+        progress = line;
         return this;
     }
 
@@ -98,13 +107,14 @@ public final class Shrinker {
     }
 
     private Shrunk shrink(
-            Scenario resolved, long seed, Violation violation, @Nullable LogContext log, ShrinkListener listener) {
+            Scenario resolved, long seed, Violation violation, @Nullable LogContext log, ShrinkListener caller) {
         // The original description and window would not apply to the shrunk scenario.
         Scenario scenario = resolved.toBuilder().description("").window(null).build();
         long firstNanos = System.nanoTime();
         Capsule original = original(scenario, seed, violation, firstNanos).withLog(log);
         long startNanos = boundsFirstRun ? firstNanos : System.nanoTime();
         Simplifier<Scenario> simplifier = simplifiers.apply(scenario);
+        ShrinkListener listener = shown(caller, limits.longest().minusNanos(System.nanoTime() - startNanos));
         Descent descent = new Descent(scenario, original, simplifier, listener);
         try (CandidateRunner runner = new CandidateRunner(
                 scenario,
@@ -134,6 +144,19 @@ public final class Shrinker {
         }
     }
 
+    private ShrinkListener shown(ShrinkListener listener, Duration timeLeft) {
+        ConsoleProgress line = progress;
+        if (line == null) {
+            return listener;
+        }
+        line.limitedTo(timeLeft);
+        line.update("shrinking");
+        return (runs, steps) -> {
+            line.update("shrinking, run " + runs + "; faults and actions left: " + steps);
+            listener.tried(runs, steps);
+        };
+    }
+
     private Capsule original(Scenario scenario, long seed, Violation violation, long startNanos) {
         Run run = Runner.prepare(scenario, seed);
         BooleanSupplier isOver = () -> isStopped
@@ -144,7 +167,10 @@ public final class Shrinker {
                 () -> isOver.getAsBoolean() && sinceOver.get().elapsed(TimeUnit.NANOSECONDS) > SHORT_RUN_TIME.toNanos();
         ProgressListener cancelling = ProgressListener.cancellingWhen(() -> isLate.getAsBoolean()
                 || (isOver.getAsBoolean() && run.simulation().events() > SHORT_RUN_EVENTS));
-        Violation found = OrderedExecutor.callUnless(isLate, () -> run.findViolation(cancelling))
+        ProgressListener listener = progress == null
+                ? cancelling
+                : ProgressListener.both(cancelling, ProgressListener.atEveryPosition(progress::pollAt));
+        Violation found = OrderedExecutor.callUnless(isLate, () -> run.findViolation(listener))
                 .orElseThrow(() -> new NotReproducedException(
                         "the failure no longer reproduces; the capsule has a violation of " + violation.invariant(),
                         List.of()));

@@ -52,6 +52,13 @@ class SaturateCommandTest {
     }
 
     @Test
+    void aBoundedLatencyHasNoColumnThatRepeatsTheSteadyOne() {
+        assertThat(saturate("--seeds=1", "--threshold=latency.p99<2s", "--threshold=latency.p90<2s").out)
+                .contains("p99 steady", "p90 latency")
+                .doesNotContain("p99 latency");
+    }
+
+    @Test
     void aFailedCheckStillGivesTheJsonAndReplacesTheReport() throws IOException {
         Path report = Files.writeString(folder.resolve("report.md"), "all checks held");
 

@@ -9,6 +9,7 @@ import dev.lockstep.saturation.CapacitySweep;
 import dev.lockstep.saturation.CellCapacity;
 import dev.lockstep.saturation.Saturation;
 import dev.lockstep.saturation.SaturationPlan;
+import dev.lockstep.saturation.SearchWork;
 import dev.lockstep.scenario.MetricSelection;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Scenario;
@@ -101,9 +102,11 @@ public final class CapacityTask implements StudyTask {
         }
         ProgressListener listener = ProgressListener.both(
                 ProgressListener.cancellingWhen(() -> isStopped), ProgressListener.polling(log.polling()::poll));
+        SearchWork work = new SearchWork(log.work(), grid.cells().size() + more);
         best = entry.expendable(() -> searches.run(
                 workers,
                 listener,
+                work,
                 cell -> log.within(
                         cell, grid.cells().size() == 1 ? "" : "cell-" + cell.index(), recorder(cell, entry))));
         if (more > 0) {
@@ -112,6 +115,7 @@ public final class CapacityTask implements StudyTask {
                     .run(
                             workers,
                             listener,
+                            work,
                             cell -> log.within(fits.reported(cell), "fit-" + cell.index(), recorder(cell, entry))));
         }
         Outcome outcome = ProtocolDifferences.addTo(report(log).outcome(others), log);

@@ -47,6 +47,7 @@ public final class StudyRunner {
         List<Scenario> scenarios = plan.rows().stream().map(Cell::scenario).toList();
         RunLog log = new RunLog(plan.rows()).savingTo(entry.capsules(plan));
         ConsoleProgress progress = entry.begin(plan).simulating(scenarios, plan.runs());
+        task.timeLimit().ifPresent(progress::limitedTo);
         log.metering(progress.work()).reportingTo(progress, plan.runs());
         EarlyWarnings.of(scenarios).forEach(warning -> entry.status("warning: " + warning));
         Outcome outcome = CompilerDirectives.ofJvm()

@@ -5,6 +5,7 @@ import dev.lockstep.results.Outcome;
 import dev.lockstep.runlog.RunLog;
 import dev.lockstep.store.Arguments;
 import dev.lockstep.sweep.Cell;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +48,11 @@ public interface StudyTask {
     /** Returns whether the runs are measured in wall-clock time. The outcome of such a study already includes its checks and notes. */
     default boolean isRealTime() {
         return false;
+    }
+
+    /** Returns the wall-clock time after which the study ends its search. */
+    default Optional<Duration> timeLimit() {
+        return Optional.empty();
     }
 
     /** Executes the runs, adds each to the log, and returns the study's own part of the outcome. */

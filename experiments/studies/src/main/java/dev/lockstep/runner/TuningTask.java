@@ -22,6 +22,7 @@ import dev.lockstep.tuning.Setting;
 import dev.lockstep.tuning.Tuner;
 import dev.lockstep.tuning.Tuning;
 import dev.lockstep.tuning.TuningPlan;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -73,6 +74,11 @@ public final class TuningTask implements StudyTask {
     @Override
     public Optional<Frame> tableColumns(List<String> metrics) {
         return Optional.of(TuningTables.columns(plan, metrics));
+    }
+
+    @Override
+    public Optional<Duration> timeLimit() {
+        return Optional.of(plan.budget());
     }
 
     @Override

@@ -63,7 +63,7 @@ public final class ExplorationMerge {
         for (Finding finding : shards.trail().hunt().findings()) {
             store.restore(finding.runs(), shards.stored(finding));
         }
-        FailureArtifacts artifacts = new FailureArtifacts(store, messages, plan.workers(), session.files()::isInput);
+        FailureArtifacts artifacts = new FailureArtifacts(store, session, plan.workers());
         session.onInterrupt(artifacts::stop);
         HuntReport report = artifacts.report(shards.trail(), true);
         return ExploreCommand.print(plan, report, artifacts.sequel(report, null), false, session);

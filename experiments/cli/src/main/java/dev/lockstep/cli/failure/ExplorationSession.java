@@ -65,7 +65,7 @@ final class ExplorationSession implements HuntListener {
         this.progress = progress;
         this.corpus = store.openCorpus();
         this.explorer = Hunter.of(plan, store.before(), corpus, place, this);
-        this.artifacts = new FailureArtifacts(store, messages, plan.workers(), session.files()::isInput);
+        this.artifacts = new FailureArtifacts(store, session, plan.workers());
     }
 
     /** Stops the exploration early. Any thread may call this. */

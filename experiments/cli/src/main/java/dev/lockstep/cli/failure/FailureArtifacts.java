@@ -1,6 +1,7 @@
 package dev.lockstep.cli.failure;
 
 import dev.lockstep.cli.CommandLines;
+import dev.lockstep.cli.CommandSession;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.execution.OrderedExecutor;
 import dev.lockstep.explore.Consequences;
@@ -10,6 +11,7 @@ import dev.lockstep.explore.Trail;
 import dev.lockstep.explore.Variants;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.RunFailedException;
+import dev.lockstep.scenario.progress.ConsoleProgress;
 import dev.lockstep.shrink.FailureShape;
 import dev.lockstep.shrink.NotReproducedException;
 import dev.lockstep.shrink.ShrinkLimits;
@@ -36,7 +38,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.function.LongFunction;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Shrinks the failures of an exploration, and writes the scenario, test and diagram of each. */
@@ -50,14 +51,14 @@ final class FailureArtifacts {
     private final ExplorationStore store;
     private final PrintStream messages;
     private final Shrinker shrinker;
-    private final Predicate<Path> isInput;
+    private final CommandSession session;
     private final Map<Path, String> continuations = new LinkedHashMap<>();
     private volatile boolean isStopped;
 
-    FailureArtifacts(ExplorationStore store, PrintStream messages, int workers, Predicate<Path> isInput) {
-        this.isInput = isInput;
+    FailureArtifacts(ExplorationStore store, CommandSession session, int workers) {
+        this.session = session;
         this.store = store;
-        this.messages = messages;
+        this.messages = session.messages();
         this.shrinker = new Shrinker(new ShrinkLimits(MAX_SHRINKING_RUNS, MAX_SHRINKING_TIME, workers));
     }
 
@@ -123,8 +124,8 @@ final class FailureArtifacts {
         if (isStopped) {
             return Shrunk.unchanged(capsule, true);
         }
-        try {
-            return shrinker.shrink(capsule, ShrinkListener.NONE);
+        try (ConsoleProgress progress = session.progress(ConsoleProgress.Unit.RUNS)) {
+            return shrinker.showing(progress).shrink(capsule, ShrinkListener.NONE);
         } catch (CancellationException stopped) {
             return Shrunk.unchanged(capsule, true);
         } catch (NotReproducedException e) {
@@ -151,7 +152,7 @@ final class FailureArtifacts {
      * they are skipped after an interrupt.
      */
     private Beside writeArtifacts(Path file, Capsule capsule) {
-        ShrunkFiles files = ShrunkFiles.beside(file, capsule, isInput);
+        ShrunkFiles files = ShrunkFiles.beside(file, capsule, session.files()::isInput);
         if (isStopped) {
             return new Beside(files.scenario(), files.test(), null, null);
         }

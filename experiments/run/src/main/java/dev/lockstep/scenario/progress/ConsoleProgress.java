@@ -4,6 +4,7 @@ import static dev.lockstep.node.TimeUnits.ONE_MILLI_NANOS;
 import static dev.lockstep.node.TimeUnits.ONE_SECOND_NANOS;
 
 import com.google.common.base.Ascii;
+import com.google.common.math.LongMath;
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.node.Internal;
@@ -14,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -65,6 +67,9 @@ public final class ConsoleProgress implements ProgressListener, AutoCloseable {
 
     private long total;
     private long expectedEnd = Long.MAX_VALUE;
+    /** The time since the start at which the work is stopped, or 0. */
+    private long limitNanos;
+
     private String detail = "";
 
     /** The position in a run that is in progress, if runs are counted. */
@@ -131,6 +136,11 @@ public final class ConsoleProgress implements ProgressListener, AutoCloseable {
         return this;
     }
 
+    /** Shows the time until the work is stopped, this long from now, unless it is expected to end earlier. */
+    public synchronized void limitedTo(Duration limit) {
+        limitNanos = LongMath.saturatedAdd(clockNanos.getAsLong() - startNanos, TimeUnit.NANOSECONDS.convert(limit));
+    }
+
     /** Returns a meter that, once work is planned in it, determines the remaining time instead of the position. */
     public WorkMeter work() {
         return work;
@@ -185,7 +195,6 @@ public final class ConsoleProgress implements ProgressListener, AutoCloseable {
 
     private void setPosition(long position, long end) {
         if (position > expectedEnd) {
-            remaining.rescale((double) Math.min(end, expectedEnd) / end);
             expectedEnd = Long.MAX_VALUE;
         }
         done = position;
@@ -248,7 +257,7 @@ public final class ConsoleProgress implements ProgressListener, AutoCloseable {
 
     private synchronized void tick() {
         long elapsedNanos = clockNanos.getAsLong() - startNanos;
-        remaining.record(elapsedNanos, fraction());
+        recordPosition(elapsedNanos);
         if (elapsedNanos < dueNanos || (done < 0 && detail.isEmpty() && runEndNanos == 0)) {
             return;
         }
@@ -276,14 +285,14 @@ public final class ConsoleProgress implements ProgressListener, AutoCloseable {
         }
     }
 
-    /** Returns the fraction of the work that is done, or 0 if that is not known. */
-    private double fraction() {
+    private void recordPosition(long elapsedNanos) {
         if (work.isPlanned()) {
-            return work.fraction();
+            remaining.record(elapsedNanos, work.done(), work.total());
         } else if (total == 1 && done == 0 && runEndNanos > 0) {
-            return (double) runNanos / runEndNanos;
+            remaining.record(elapsedNanos, (double) runNanos / runEndNanos, total);
+        } else {
+            remaining.record(elapsedNanos, done > 0 && done <= total ? done : 0, total);
         }
-        return done > 0 && done <= total ? (double) done / total : 0;
     }
 
     private String state() {
@@ -291,7 +300,7 @@ public final class ConsoleProgress implements ProgressListener, AutoCloseable {
         if (done >= 0) {
             parts.add(position());
         }
-        remaining.text().ifPresent(parts::add);
+        remaining.text(limitNanos).ifPresent(parts::add);
         if (runEndNanos > 0) {
             parts.add("a run is at " + seconds(runNanos, runEndNanos));
         }

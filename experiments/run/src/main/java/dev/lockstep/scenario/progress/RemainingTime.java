@@ -38,7 +38,7 @@ final class RemainingTime {
     /** Samples are at least this fraction of the elapsed time apart, which bounds their number. */
     private static final double SPACING = 0.02;
 
-    private record Sample(long elapsedNanos, double fraction) {}
+    private record Sample(long elapsedNanos, double done) {}
 
     private static final Sample START = new Sample(0, 0);
 
@@ -51,15 +51,17 @@ final class RemainingTime {
 
     private Sample halfway = START;
     private Sample latest = START;
+    private double total;
 
     /** Creates an estimator, given the CPU time of the process since its start. */
     RemainingTime(LongSupplier cpuNanos) {
         this.cpuNanos = cpuNanos;
     }
 
-    /** Records the finished fraction of the work, which is 0 if it is not known. */
-    void record(long elapsedNanos, double fraction) {
-        latest = new Sample(elapsedNanos, fraction);
+    /** Records the finished work, which is 0 if it is not known, and the current estimate of all work. */
+    void record(long elapsedNanos, double done, double all) {
+        latest = new Sample(elapsedNanos, done);
+        total = all;
         if (!isWarm && elapsedNanos - origin.elapsedNanos >= CPU_INTERVAL_NANOS) {
             isWarm = elapsedNanos >= MAX_WARM_UP_NANOS || cpuNanos.getAsLong() >= WARM_UP_CPU_NANOS;
             origin = latest;
@@ -76,22 +78,26 @@ final class RemainingTime {
         }
     }
 
-    /** Multiplies the recorded fractions, because the total has changed. */
-    void rescale(double factor) {
-        origin = new Sample(origin.elapsedNanos, origin.fraction * factor);
-        halfway = origin;
-        secondHalf.clear();
-    }
-
     /** Returns whether both paces finish all the work within a time since its start. */
     boolean endsWithin(long nanos) {
         double left = hasPace() ? Math.max(overallNanos(), recentNanos()) : nanosAtPaceSince(START);
         return latest.elapsedNanos + left < nanos;
     }
 
-    /** Returns a text such as {@code about 12 min left}, or empty if there is no estimate. */
-    Optional<String> text() {
-        if (!hasPace() || latest.fraction >= 1) {
+    /**
+     * Returns a text such as {@code about 12 min left}, or empty if there is no estimate.
+     *
+     * @param limitNanos the time since the start at which the work is stopped, or 0 if there is none
+     */
+    Optional<String> text(long limitNanos) {
+        if (latest.elapsedNanos < limitNanos && !(estimate().isPresent() && endsWithin(limitNanos))) {
+            return Optional.of("time limit in " + rounded(limitNanos - latest.elapsedNanos));
+        }
+        return estimate();
+    }
+
+    private Optional<String> estimate() {
+        if (!hasPace() || latest.done >= total) {
             return Optional.empty();
         }
         double low = Math.min(overallNanos(), recentNanos());
@@ -105,7 +111,7 @@ final class RemainingTime {
     private boolean hasPace() {
         return isWarm
                 && latest.elapsedNanos >= Math.max(MIN_ELAPSED_NANOS, (1 + MIN_MEASURED) * origin.elapsedNanos)
-                && latest.fraction > origin.fraction;
+                && latest.done > origin.done;
     }
 
     private double overallNanos() {
@@ -117,9 +123,9 @@ final class RemainingTime {
     }
 
     private double nanosAtPaceSince(Sample from) {
-        double progress = latest.fraction - from.fraction;
+        double progress = latest.done - from.done;
         return progress > 0
-                ? (1 - latest.fraction) * (latest.elapsedNanos - from.elapsedNanos) / progress
+                ? (total - latest.done) * (latest.elapsedNanos - from.elapsedNanos) / progress
                 : Double.POSITIVE_INFINITY;
     }
 

@@ -19,7 +19,7 @@ public final class WorkMeter {
     private final DoubleAdder planned = new DoubleAdder();
     private final DoubleAdder done = new DoubleAdder();
 
-    /** Adds to the total. */
+    /** Adds to the total, or with a negative amount corrects it. */
     public void plan(double work) {
         planned.add(work);
     }
@@ -46,9 +46,14 @@ public final class WorkMeter {
         return planned.sum() > 0;
     }
 
-    /** Returns the finished fraction, or 0 while only runs that are too small to extrapolate from have begun. */
-    double fraction() {
-        return largestPlanned.get() > MAX_EXTRAPOLATION * largestBegun.get() ? 0 : done.sum() / planned.sum();
+    /** Returns the planned work. */
+    public double total() {
+        return planned.sum();
+    }
+
+    /** Returns the finished work, or 0 while only runs that are too small to extrapolate from have begun. */
+    public double done() {
+        return largestPlanned.get() > MAX_EXTRAPOLATION * largestBegun.get() ? 0 : done.sum();
     }
 
     /** A run, or several that one thread executes in turn. */

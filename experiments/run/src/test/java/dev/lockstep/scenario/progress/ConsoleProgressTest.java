@@ -9,6 +9,7 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.progress.ConsoleProgress.Unit;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongUnaryOperator;
@@ -54,6 +55,32 @@ class ConsoleProgressTest {
                 .containsExactly(
                         "lockstep: sweep, after 10 s: 10 of 1,500 runs, about 25 min left",
                         "lockstep: sweep, after 20 s: 20 of 1,500 runs, about 25 min left");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0, '10 runs, time limit in 50 s'",
+        "1000, '10 of 1,000 runs, time limit in 50 s'",
+        "30, '10 of 30 runs, about 20 s left'"
+    })
+    void aTimeLimitIsShownUnlessTheWorkEndsBeforeIt(long total, String expected) {
+        ConsoleProgress progress = progress(Unit.RUNS, false);
+        progress.limitedTo(Duration.ofMinutes(1));
+        for (seconds = 1; seconds <= 10; seconds++) {
+            progress.reached(seconds, total, 0);
+        }
+
+        assertThat(lines()).containsExactly("lockstep: sweep, after 10 s: " + expected);
+    }
+
+    @Test
+    void aRevisedTotalKeepsThePace() {
+        ConsoleProgress progress = progress(Unit.RUNS, false);
+        for (seconds = 1; seconds <= 10; seconds++) {
+            progress.reached(seconds, seconds < 8 ? 12 : 50, 0);
+        }
+
+        assertThat(lines()).containsExactly("lockstep: sweep, after 10 s: 10 of 50 runs, about 40 s left");
     }
 
     @Test

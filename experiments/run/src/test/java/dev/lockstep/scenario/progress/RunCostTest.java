@@ -29,9 +29,9 @@ class RunCostTest {
         meter.plan(900, 1);
 
         meter.begin(1).finish();
-        assertThat(meter.fraction()).isZero();
+        assertThat(meter.done()).isZero();
         meter.begin(900).advance(99);
-        assertThat(meter.fraction()).isEqualTo(0.1);
+        assertThat(meter.done() / meter.total()).isEqualTo(0.1);
     }
 
     private static double cost(String protocol, String workload) {

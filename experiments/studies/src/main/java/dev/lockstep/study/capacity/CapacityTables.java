@@ -161,9 +161,11 @@ public final class CapacityTables {
                 .build();
     }
 
-    /** Returns the {@link #loadMetrics} at each load. */
+    /** Returns the {@link #loadMetrics} at each load, except a latency that only repeats the steady one. */
     Frame curves() {
-        return atLoads(loads(), metrics(loadMetrics()))
+        List<String> shown = new ArrayList<>(loadMetrics());
+        shown.removeIf(name -> repeatsSteady(name, loadMetrics()));
+        return atLoads(loads(), metrics(shown))
                 .text(
                         "boundsMet",
                         "bounds met",
@@ -172,6 +174,13 @@ public final class CapacityTables {
                                 .orElse(""))
                 .text("shortRun", "short run", load -> shortLength(load.point))
                 .build();
+    }
+
+    private boolean repeatsSteady(String name, List<String> all) {
+        String steady = name.replaceFirst("^latency", "steadyLatency");
+        return !steady.equals(name)
+                && all.contains(steady)
+                && loads().stream().allMatch(load -> mean(load.point, name).equals(mean(load.point, steady)));
     }
 
     /** Returns other metrics at each load. */
