@@ -85,6 +85,14 @@ class ServiceEvidenceTest {
     }
 
     @Test
+    void noneOfFewerThanAHundredRequestsMayFail() {
+        assertUndecided(
+                "workload.openLoop={rate: 5, arrivals: CONSTANT, start: 1s, stop: 11s}; clients=1; "
+                        + "options={victims: ALL, fails: true, from: 5100ms, until: 5300ms}",
+                "1 of 50 requests");
+    }
+
+    @Test
     void faultsDoNotResetTheWaitOfAGroup() {
         assertUndecided(
                 "options={victims: ALL, from: 3s, until: 10s}; " + PAUSES,
@@ -155,8 +163,8 @@ class ServiceEvidenceTest {
 
     @Test
     void theIdleTimeAfterOneFailureIsNoLongWait() {
-        String requests = "workload={script: [{at: 1s, client: 0, kind: GET}, {at: 3s, client: 0, kind: GET}, "
-                + "{at: 18s, client: 0, kind: GET}]}";
+        String requests = "workload={script: [" + "{at: 1s, client: 0, kind: GET}, ".repeat(100)
+                + "{at: 3s, client: 0, kind: GET}, {at: 18s, client: 0, kind: GET}]}";
 
         assertThat(progress(requests + "; options={victims: ALL, fails: true, from: 2s, until: 4s}")
                         .status())
