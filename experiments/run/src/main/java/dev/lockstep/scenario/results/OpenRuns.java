@@ -33,6 +33,9 @@ public final class OpenRuns {
     /** Stands there for the checks of an open run that examined nothing. */
     private static final String NOTHING_CHECKED = "nothing-checked";
 
+    /** Stands there for the checks that a run with a known failure left undecided for another reason. */
+    private static final String ANOTHER_CAUSE = "another-cause";
+
     private OpenRuns() {}
 
     /** Returns whether a run with these outcomes is open. */
@@ -81,6 +84,8 @@ public final class OpenRuns {
         }
         if (result.status() == CheckStatus.NOT_RUN && includes(scenario, result.checks())) {
             names.add(NOTHING_CHECKED);
+        } else if (hasKnownFailure(names) && includes(scenario, result.checks())) {
+            names.add(ANOTHER_CAUSE);
         }
         if (!faultsWithoutRole(result).isEmpty()) {
             names.add(FAULT_WITHOUT_ROLE);
@@ -98,10 +103,15 @@ public final class OpenRuns {
         return !scenario.at("/checks/undecided").asText().equalsIgnoreCase(UndecidedChecks.REPORT.name())
                 && !undecided.isEmpty()
                 && (undecided.contains(FAULT_WITHOUT_ROLE)
-                        || undecided.stream().noneMatch(check -> check.startsWith(KnownFailure.PREFIX)));
+                        || undecided.contains(ANOTHER_CAUSE)
+                        || !hasKnownFailure(undecided));
     }
 
-    /** Returns the number of open runs, as far as their totals show it. A run that a known failure has affected does not count. */
+    private static boolean hasKnownFailure(List<String> undecided) {
+        return undecided.stream().anyMatch(check -> check.startsWith(KnownFailure.PREFIX));
+    }
+
+    /** Returns the number of open runs, as far as their totals show it. A known failure excuses only the checks that it has affected. */
     public static long count(Scenario scenario, CheckSummary summary) {
         if (scenario.checks().undecided() == UndecidedChecks.REPORT) {
             return 0;
@@ -115,10 +125,15 @@ public final class OpenRuns {
                 .filter(check -> !isKnown(check.name(), check.reason()) || check.hasSeveralReasons())
                 .mapToLong(check -> check.runs().undecided())
                 .sum();
+        long unrelated = summary.checks().stream()
+                .filter(check -> !isKnown(check.name(), check.reason()) && !check.hasSeveralReasons())
+                .mapToLong(check -> check.runs().undecided())
+                .max()
+                .orElse(0);
         long undecided = summary.runs().undecided() - withKnownFailure;
         boolean hasEnabled = summary.checks().stream()
                 .anyMatch(check -> check.runs().passed() > 0 || isEnabled(scenario, check.name(), check.reason()));
-        return Math.max(0, withKnownFailure == 0 ? undecided : Math.min(undecided, unexplained))
+        return Math.max(unrelated, withKnownFailure == 0 ? undecided : Math.min(undecided, unexplained))
                 + (hasEnabled ? summary.runs().notRun() : 0);
     }
 

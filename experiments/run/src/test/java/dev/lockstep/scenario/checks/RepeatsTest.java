@@ -5,14 +5,17 @@ import static dev.lockstep.scenario.CheckStatus.PASSED;
 import static dev.lockstep.scenario.CheckStatus.UNDECIDED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.scenario.CheckResult;
+import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.scenario.results.OpenRuns;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -85,6 +88,17 @@ class RepeatsTest {
         assertThat(result.status()).isEqualTo(UNDECIDED);
         assertThat(progress(result).reason()).isEqualTo("known failure stop occurred");
         assertThat(result.undecided()).isEmpty();
+    }
+
+    @Test
+    void aKnownFailureDoesNotExcuseACheckThatIsUndecidedForAnotherReason() {
+        Scenario scenario = scenario("options={victims: ALL, from: 7s}; faults=[crash: {node: 2, at: 1s}]; "
+                + "checks={recovery: 5s, known: [{name: stop, check: progress, message: no operation of client}]}");
+        RunResult result = Runner.run(scenario, 3);
+
+        assertThat(OpenRuns.count(scenario, CheckSummary.of(result.checks()))).isOne();
+        assertThat(OpenRuns.includes(MissingNode.getInstance(), OpenRuns.undecidedNames(scenario, result)))
+                .isTrue();
     }
 
     @Test
