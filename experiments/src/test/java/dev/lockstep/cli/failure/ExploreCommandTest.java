@@ -46,6 +46,12 @@ class ExploreCommandTest {
     }
 
     @Test
+    void theFaultsOfAProtocolFitIntoAShortDuration() {
+        assertThat(run("explore", "raft", "--strategy=random", "--set=duration=4s", "--seeds=1..2"))
+                .isZero();
+    }
+
+    @Test
     void aFailureIsFoundShrunkAndReplayed() {
         assertThat(stale("1..2", "--json")).isEqualTo(ExitCode.FAILED);
         JsonNode found = LockstepMapper.json().readTree(text(out));

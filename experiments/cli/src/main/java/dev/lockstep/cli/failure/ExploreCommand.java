@@ -304,7 +304,7 @@ public final class ExploreCommand extends Subcommand {
                     .findFirst();
             if (protocol.isPresent() && Catalog.named(name).isEmpty()) {
                 String known = Protocols.named(name).name();
-                Scenario usual = isExhaustive ? StartingPoint.small(known) : StartingPoint.of(known);
+                Scenario usual = isExhaustive ? StartingPoint.small(known) : StartingPoint.of(known, assignments);
                 ScenarioTree tree = ScenarioTree.of(usual);
                 Scenario assigned = tree.with(assignments).bind();
                 return new Source(assigned, Pins.of(assigned, assignments));
