@@ -89,6 +89,30 @@ class StoredThresholdsTest {
         assertThat(read("out").toString()).containsAnyOf(RunValues.CROSSED, RunValues.INVALID);
     }
 
+    @Test
+    void aRealGridThatLacksACellOrSharesItsDirectoryDoesNotPass() throws IOException {
+        Files.writeString(
+                directory.resolve("s.yaml"), "{protocol: echo, nodes: 2, workload: {openLoop: {rate: 20, start: 0s}}}");
+        execute("real DIR/s.yaml --history none --warm-up 0s --duration 1s --set nodes=2,3 --out DIR/out");
+
+        Files.move(directory.resolve("out/cell-1"), directory.resolve("moved"));
+        assertThatThrownBy(read("out")::assertPassed).hasMessageContaining("the grid has only 1 of 2 real runs");
+
+        Files.copy(directory.resolve("moved/seed-1/run.json"), directory.resolve("out/run.json"));
+        assertThatThrownBy(() -> read("out")).hasMessageContaining("has run.json and cell-0");
+    }
+
+    @Test
+    void aSweepLeavesAFileWithTheNameOfItsThresholds() throws IOException {
+        Path own = Files.writeString(
+                Files.createDirectory(directory.resolve("out")).resolve("thresholds.json"), "{}");
+        PrintStream out = new PrintStream(new ByteArrayOutputStream(), true, UTF_8);
+        String command = (SWEEP + " --threshold latency.p50<1s").replace("DIR", directory.toString());
+
+        assertThat(Lockstep.execute(command.split(" "), out, out)).isEqualTo(2);
+        assertThat(own).hasContent("{}");
+    }
+
     private void assertUnmet(String name, String message) {
         assertThatThrownBy(read(name)::assertPassed).hasMessage(message);
     }

@@ -99,7 +99,10 @@ public final class ExportOption {
                 && targets.stream()
                         .noneMatch(target -> target.kind == Kind.TIMELINE || target.kind == Kind.UTILIZATION)) {
             throw new InvalidInputException("--every " + every + " requires --export timeline=FILE or utilization=FILE"
-                    + (session.command().findOption(PlotOption.NAME) == null ? "" : ", or --plot FILE:x=seconds"));
+                    + (session.command().findOption(PlotOption.NAME) == null ? "" : ", or --plot FILE:x=seconds")
+                    + (session.command().name().equals("real")
+                            ? " without resources, which are sampled every second"
+                            : ""));
         }
         Duration period = every == null ? Duration.ofSeconds(1) : OptionValues.duration("--every", every);
         return new Exports(session, targets, Split.NONE.every(period));

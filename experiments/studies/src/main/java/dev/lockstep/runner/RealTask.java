@@ -1,6 +1,7 @@
 package dev.lockstep.runner;
 
 import com.google.common.base.Throwables;
+import com.google.common.collect.ImmutableMap;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.ExtendedObject;
 import dev.lockstep.data.InvalidInputException;
@@ -19,6 +20,7 @@ import dev.lockstep.scenario.real.RealTimeLock;
 import dev.lockstep.store.EarlierResults;
 import dev.lockstep.study.real.RealFrames;
 import dev.lockstep.study.real.RealOutcome;
+import dev.lockstep.study.real.StoredRealRuns;
 import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.JitSettling;
 import dev.lockstep.sweep.RealCell;
@@ -240,7 +242,10 @@ public final class RealTask implements StudyTask {
                 Path out = ofRun(directory, cell, real);
                 attemptTo(() -> RealFiles.writeResult(
                         out,
-                        new ExtendedObject(RealFiles.json(run, real), Map.of("parameters", cell.parameters())),
+                        new ExtendedObject(
+                                RealFiles.json(run, real),
+                                ImmutableMap.of(
+                                        "parameters", cell.parameters(), StoredRealRuns.PLANNED_RUNS, plan.runs())),
                         Objects.requireNonNull(thresholdsByRun.get(real))));
             }
             runs.add(run);

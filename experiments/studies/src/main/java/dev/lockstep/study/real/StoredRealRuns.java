@@ -35,24 +35,34 @@ public final class StoredRealRuns {
     /** The field of {@code run.json} with the outcome of each threshold. Older files lack it. */
     public static final String THRESHOLDS = "thresholdOutcomes";
 
+    /** The field of {@code run.json} with the number of runs in its grid. Older files lack it. */
+    public static final String PLANNED_RUNS = "plannedRuns";
+
     private static final String RUN = "run.json";
 
     private final Path directory;
     private final List<Cell> cells = new ArrayList<>();
     private final List<RealFrames.Run> runs = new ArrayList<>();
+    private long plannedRuns;
 
     /**
      * Reads a single run, or those of a grid.
      *
-     * @throws InvalidInputException if the directory has none, or one lacks its simulation
+     * @throws InvalidInputException if the directory has none, has other results too, or one lacks its simulation
      */
     public StoredRealRuns(Path directory) {
         this.directory = directory;
-        if (Files.exists(directory.resolve(RUN))) {
+        List<String> results = Stream.of(RUN, "cell-0", "sweep.json")
+                .filter(name -> Files.exists(directory.resolve(name)))
+                .toList();
+        if (results.size() > 1) {
+            throw new InvalidInputException("directory=" + directory + " must have the results of one command, but has "
+                    + String.join(" and ", results) + ": move those that you do not want to read");
+        }
+        if (results.contains(RUN)) {
             add(null, read(directory), false);
         }
-        boolean isSingle = !runs.isEmpty();
-        while (!isSingle && Files.exists(ofCell(cells.size()))) {
+        while (Files.exists(ofCell(cells.size()))) {
             addCell(cells.size());
         }
         if (runs.isEmpty()) {
@@ -81,8 +91,14 @@ public final class StoredRealRuns {
                 .filter(run ->
                         !run.verdict().isEmpty() || CheckStatus.of(run.both().checks()) != CheckStatus.PASSED)
                 .count();
-        return table.explained(
-                open == 0 ? List.of() : List.of(open + " of " + runs.size() + " real runs did not pass"), List.of());
+        List<String> problems = new ArrayList<>();
+        if (runs.size() < plannedRuns) {
+            problems.add("the grid has only " + runs.size() + " of " + plannedRuns + " real runs");
+        }
+        if (open > 0) {
+            problems.add(open + " of " + runs.size() + " real runs did not pass");
+        }
+        return table.explained(problems, List.of());
     }
 
     private Path ofCell(int index) {
@@ -128,6 +144,7 @@ public final class StoredRealRuns {
         List<RunThreshold> thresholds = Streams.stream(file.path(THRESHOLDS))
                 .map(one -> LockstepMapper.json().bind(one, RunThreshold.class))
                 .toList();
+        plannedRuns = file.path(PLANNED_RUNS).asLong();
         ObjectNode fields = ((ObjectNode) file).retain("real", "virtual");
         // no table shows the actions, and only the protocol knows their types
         List.of("/real", "/virtual/result")
