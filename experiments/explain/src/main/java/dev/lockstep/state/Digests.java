@@ -122,14 +122,18 @@ public final class Digests {
     private void learn(Object message) {
         int misses = missesByType.getOrDefault(message.getClass(), 0);
         List<Map.Entry<Long, Object>> holders = new ArrayList<>();
+        boolean[] mayHaveCommands = {!contents.isEmpty()};
         Parts.visit(message, (unused, part) -> {
+            mayHaveCommands[0] |= part instanceof Operation;
             if (!ClassShape.isScalar(part)) {
                 Parts.fields(part, (field, value) -> {
-                    if (isDigest(field, value) && (part instanceof Record || part instanceof Message)) {
+                    if (!isDigest(field, value)) {
+                        return;
+                    }
+                    if (part instanceof Record || part instanceof Message) {
                         holdersByDigest.putIfAbsent((Long) value, part);
                     }
-                    if ((field.equals("digest") || (field.equals("hash") && part instanceof Record))
-                            && isDigest(field, value)) {
+                    if (field.equals("digest") || (field.equals("hash") && part instanceof Record)) {
                         holders.add(Map.entry((Long) value, part));
                     }
                 });
@@ -141,7 +145,7 @@ public final class Digests {
             // a Byzantine node can pair a digest with other content, so trust the digest that the content itself has
             boolean isClaim =
                     holder.getValue() instanceof Record && holder.getValue() instanceof Message && holders.size() > 1;
-            if (!isClaim && !contents.containsKey(holder.getKey())) {
+            if (mayHaveCommands[0] && !isClaim && !contents.containsKey(holder.getKey())) {
                 List<Operation> commands = commandsIn(holder.getValue());
                 if (!commands.isEmpty()) {
                     contents.put(holder.getKey(), commands);
