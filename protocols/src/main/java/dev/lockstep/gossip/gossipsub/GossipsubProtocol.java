@@ -237,4 +237,18 @@ public final class GossipsubProtocol
         // every message crosses every link of the mesh, and is announced to as many other peers
         return new Sizing(7e3 / replicas, 400, 700, 20_000);
     }
+
+    /** A message or its announcement, and a round of keep-alives, each use every link. */
+    @Internal
+    @Override
+    public Usual usualTraffic(Record protocolOptions, Cluster group) {
+        GossipsubOptions options = (GossipsubOptions) protocolOptions;
+        double n = group.replicas();
+        double links = n * (options.graph() == null ? Math.min(n, 2.0 * options.dials()) : n);
+        return new Usual(
+                links * Math.max(1, options.gossipWindows() / 3.0),
+                BoundedTraffic.rate(links, options.keepAlive()),
+                0,
+                options.retryTimeout());
+    }
 }

@@ -9,57 +9,55 @@ import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.AdministrationEvent;
 import dev.lockstep.protocol.BoundedTraffic;
 import dev.lockstep.protocol.ClientEvent;
-import dev.lockstep.protocol.Cluster;
+import dev.lockstep.scenario.Deployment;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.scenario.faults.ProtocolTimeouts;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that a built-in protocol sends a bounded number of messages for each operation and timer. A storm, such as a retry
  * for every response, may delay no operation enough to miss a deadline. It runs with {@code checks.synchronousHop}.
  *
- * <p>The causes of messages are operations, administrative actions, starts and crashes of nodes, and periods: one for each
- * group, and one for each operation that waits through it. A period is the shortest duration among the protocol's options.
- * Each cause may lead to a few messages between every replica and every node of its group.
+ * <p>The limit is {@value #ALLOWANCE} times the protocol's {@linkplain BoundedTraffic.Usual usual traffic}. Its timeout counts as at
+ * least one hop, or a tiny one would let every healthy operation excuse thousands of messages.
  */
 final class StormCheck implements Invariant {
 
     private static final String NAME = "no-storm";
 
-    /** The messages for each cause and pair of nodes. Generated runs of the built-in protocols need fewer than two. */
-    private static final int ALLOWANCE = 16;
+    /** Generated runs of the built-in protocols send less than a third of this multiple. */
+    private static final int ALLOWANCE = 10;
+
+    private static final long NEVER = Long.MAX_VALUE;
 
     private final BoundedTraffic protocol;
     private final int groups;
-    private final double pairs;
-    private final double periodNanos;
+    private final int replicas;
+    private final BoundedTraffic.Usual usual;
+    private final double timeoutNanos;
     private final int[] waiting;
 
     private @Nullable Simulation simulation;
     private boolean hasByzantineNode;
     private long allWaiting;
     private long lastNanos;
-    private double causes;
+
+    /** Since when operations have waited without any success. */
+    private long unservedSinceNanos = NEVER;
+
+    private double explained;
     private long operations;
 
-    StormCheck(Scenario scenario, BoundedTraffic protocol) {
-        Cluster cluster = scenario.cluster();
+    StormCheck(Scenario scenario, BoundedTraffic protocol, Duration hop) {
+        Deployment<?> group = Deployment.ofOneGroup(scenario);
         this.protocol = protocol;
         this.groups = scenario.groups();
-        this.pairs = (double) cluster.replicas() / groups * cluster.size() / groups;
-        this.waiting = new int[cluster.size()];
-        this.periodNanos = (double) Stream.concat(
-                        ProtocolTimeouts.of(scenario.deployment()).stream(),
-                        ProtocolTimeouts.durations(scenario.deployment().options()).values().stream())
-                .filter(duration -> duration.compareTo(Duration.ZERO) > 0)
-                .min(Comparator.naturalOrder())
-                .orElseThrow()
-                .toNanos();
+        this.replicas = group.cluster().replicas();
+        this.usual = protocol.usualTraffic(group.options(), group.cluster());
+        this.timeoutNanos = (double) Math.max(hop.toNanos(), usual.timeout().toNanos());
+        this.waiting = new int[scenario.cluster().size()];
     }
 
     void watch(Simulation simulation) {
@@ -90,15 +88,21 @@ final class StormCheck implements Invariant {
     public void observe(long timeNanos, int node, ProtocolEvent event) {
         countPeriodsUntil(timeNanos);
         if (event instanceof ClientEvent.Invoked) {
-            causes++;
+            explained += usual.perOperation();
             operations++;
             addWaiting(node, 1);
+            unservedSinceNanos = Math.min(unservedSinceNanos, timeNanos);
         } else if (event instanceof ClientEvent) {
             addWaiting(node, -1);
+            if (event instanceof ClientEvent.Succeeded) {
+                endOutage(timeNanos);
+            }
         } else {
-            causes++;
+            boolean isCrash = event instanceof NodeLifecycle.Crashed;
+            explained += usual.perOperation() / (event instanceof NodeLifecycle.Started ? replicas : 1);
+            explained += isCrash ? usual.perOutage() : 0;
             hasByzantineNode |= event instanceof NodeLifecycle.Compromised;
-            addWaiting(node, event instanceof NodeLifecycle.Crashed ? -waiting[node] : 0);
+            addWaiting(node, isCrash ? -waiting[node] : 0);
         }
     }
 
@@ -109,9 +113,16 @@ final class StormCheck implements Invariant {
         }
     }
 
+    private void endOutage(long timeNanos) {
+        double timeouts = Math.floor(Math.max(0, timeNanos - unservedSinceNanos) / timeoutNanos);
+        explained += groups * usual.perOutage() * timeouts;
+        unservedSinceNanos = allWaiting > 0 ? timeNanos : NEVER;
+    }
+
     private void countPeriodsUntil(long timeNanos) {
         if (timeNanos > lastNanos) {
-            causes += (groups + allWaiting) * ((timeNanos - lastNanos) / periodNanos);
+            double perNano = groups * usual.perSecond() / 1e9 + allWaiting * usual.perOperation() / timeoutNanos;
+            explained += perNano * (timeNanos - lastNanos);
             lastNanos = timeNanos;
         }
     }
@@ -122,11 +133,12 @@ final class StormCheck implements Invariant {
             return;
         }
         countPeriodsUntil(endNanos);
+        endOutage(endNanos);
         List<Traffic.Kind> kinds = simulation.traffic().kinds().stream()
                 .filter(kind -> !protocol.bulkMessages().contains(kind.name()))
                 .toList();
         long messages = kinds.stream().mapToLong(Traffic.Kind::messages).sum();
-        double limit = ALLOWANCE * pairs * causes;
+        double limit = ALLOWANCE * explained;
         if (messages > limit) {
             throw violation(String.format(
                     Locale.ROOT,
