@@ -61,7 +61,8 @@ class QueueingTest {
                 Duration.ZERO,
                 Duration.ZERO,
                 Duration.ZERO,
-                Duration.ZERO);
+                Duration.ZERO,
+                null);
         Scenario slow = new Queueing().scenario().toBuilder().costs(costs).build();
         assertThat(row(slow, QueueingLaw.M_M_1, 0.8).agrees()).isFalse();
     }

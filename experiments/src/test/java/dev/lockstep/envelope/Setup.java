@@ -212,7 +212,8 @@ record Setup(String system, int nodes, boolean acrossRegions, int slowdown, Vari
                 costs.makeMac().multipliedBy(slowdown),
                 costs.checkMac().multipliedBy(slowdown),
                 costs.sign().multipliedBy(slowdown),
-                costs.checkSignature().multipliedBy(slowdown));
+                costs.checkSignature().multipliedBy(slowdown),
+                null);
     }
 
     @Override

@@ -120,7 +120,7 @@ class RunValuesTest {
         for (int i = 0; i < runs; i++) {
             values.add(cell, run, "");
         }
-        List<RunValues.Run> all = values.runs(new CellResult(cell, runs, 0, Map.of(), 0));
+        List<RunValues.Run> all = values.runs(new CellResult(cell, runs, 0, Map.of(), 0, Map.of()));
 
         assertThat(all).hasSize(runs).allMatch(one -> one.get(Metrics.MESSAGES.name()) != null);
         assertThatThrownBy(() -> all.get(0).get(Metrics.BYTES.name())).hasMessageContaining("measure()");

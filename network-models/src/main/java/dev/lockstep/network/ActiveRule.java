@@ -13,10 +13,6 @@ public final class ActiveRule {
     /** Volatile because, on real threads, senders write it and the fault injection thread reads it. */
     private volatile boolean wasApplied;
 
-    public ActiveRule(LinkRule rule) {
-        this(rule, null);
-    }
-
     /** Creates an activation for one transport, or for both if it is null. */
     public ActiveRule(LinkRule rule, @Nullable LinkTransport transport) {
         this.rule = rule;

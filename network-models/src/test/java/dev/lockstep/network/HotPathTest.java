@@ -45,9 +45,11 @@ final class HotPathTest {
                         .withBandwidth(Bandwidth.defaults()),
                 new Cluster(5, 0),
                 1);
-        network.add(new LinkRule.Block(LinkSet.oneWay(5, List.of(0), List.of(1))));
-        network.add(new LinkRule.Degradation(
-                LinkSet.oneWay(5, List.of(1), List.of(2)), 1, DurationDistribution.ZERO, 0.1, 0.1, 0.1, 0.1));
+        network.activate(new ActiveRule(new LinkRule.Block(LinkSet.oneWay(5, List.of(0), List.of(1))), null));
+        network.activate(new ActiveRule(
+                new LinkRule.Degradation(
+                        LinkSet.oneWay(5, List.of(1), List.of(2)), 1, DurationDistribution.ZERO, 0.1, 0.1, 0.1, 0.1),
+                null));
         assertAllocatesNothing(network);
     }
 

@@ -22,7 +22,8 @@ final class InOrderTransportTest {
     private static final long MILLI_NANOS = 1_000_000;
     private static final long DELAY = 10 * MILLI_NANOS;
     private static final Cluster CLUSTER = new Cluster(3, 0);
-    private static final LinkRule CUT = new LinkRule.Block(LinkSet.across(3, List.of(List.of(0), List.of(1))));
+    private final ActiveRule cut =
+            new ActiveRule(new LinkRule.Block(LinkSet.across(3, List.of(List.of(0), List.of(1)))), null);
     /** The first timeout is 220 ms: the round trip and the margin. */
     private static final Retransmission RETRANSMISSION =
             new Retransmission(Duration.ofMillis(200), Duration.ofSeconds(1), 4);
@@ -77,10 +78,10 @@ final class InOrderTransportTest {
             repetition += timeout;
             timeout = Math.min(2 * timeout, 1_000);
         }
-        network.add(CUT);
+        network.activate(cut);
         FakeTransmission message = send(0, 1, 0);
         time.passUntil(outageMillis * MILLI_NANOS - 1);
-        network.remove(CUT);
+        network.deactivate(cut);
         time.pass();
         assertThat(message.delay()).isEqualTo(repetition * MILLI_NANOS + DELAY);
         long waited = (repetition - outageMillis) * MILLI_NANOS;
@@ -91,11 +92,11 @@ final class InOrderTransportTest {
 
     @Test
     void aSenderThatHearsOfLaterMessagesRepeatsAllThatIsMissingAtOnce() {
-        network.add(CUT);
+        network.activate(cut);
         FakeTransmission first = send(0, 1, 0);
         FakeTransmission second = send(0, 1, 50);
         time.passUntil(100 * MILLI_NANOS);
-        network.remove(CUT);
+        network.deactivate(cut);
         FakeTransmission third = send(0, 1, 100);
         time.pass();
         // the third arrives at 110 ms, which the sender knows at 120 ms
@@ -106,10 +107,10 @@ final class InOrderTransportTest {
 
     @Test
     void afterATimeoutNothingLeavesBeforeTheOldestMessageHasArrived() {
-        network.add(CUT);
+        network.activate(cut);
         FakeTransmission first = send(0, 1, 0);
         time.passUntil(300 * MILLI_NANOS);
-        network.remove(CUT);
+        network.deactivate(cut);
         FakeTransmission second = send(0, 1, 300);
         time.pass();
         assertThat(first.arrival()).isEqualTo(670 * MILLI_NANOS);
@@ -118,22 +119,22 @@ final class InOrderTransportTest {
 
     @Test
     void theTimeoutIsShortAgainOnceSomethingHasArrived() {
-        network.add(CUT);
+        network.activate(cut);
         send(0, 1, 0);
         time.passUntil(500 * MILLI_NANOS);
-        network.remove(CUT);
+        network.deactivate(cut);
         time.passUntil(5_000 * MILLI_NANOS);
-        network.add(CUT);
+        network.activate(cut);
         FakeTransmission later = send(0, 1, 5_000);
         time.passUntil(5_100 * MILLI_NANOS);
-        network.remove(CUT);
+        network.deactivate(cut);
         time.pass();
         assertThat(later.delay()).isEqualTo(230 * MILLI_NANOS);
     }
 
     @Test
     void aConnectionBreaksAtBothEndsWhenItsAttemptsAreUsedUp() {
-        network.add(CUT);
+        network.activate(cut);
         FakeTransmission there = send(0, 1, 0);
         FakeTransmission back = send(1, 0, 2_000);
         // timeouts at 220, 660, 1540 and 2540 ms; nobody answers to the last repetition until 3540 ms
@@ -142,7 +143,7 @@ final class InOrderTransportTest {
         time.passUntil(3_540 * MILLI_NANOS);
         assertThat(there.dropped()).isEqualTo(DropReason.PARTITION);
         assertThat(back.dropped()).isEqualTo(DropReason.PARTITION);
-        network.remove(CUT);
+        network.deactivate(cut);
         assertThat(send(0, 1, 3_541).delay()).isEqualTo(DELAY);
         assertThat(send(1, 0, 3_541).delay()).isEqualTo(DELAY);
         time.pass();
@@ -154,9 +155,9 @@ final class InOrderTransportTest {
         for (int end : new int[] {0, 1}) {
             long start = end * 10_000L;
             FakeTransmission before = send(0, 1, start);
-            network.add(CUT);
+            network.activate(cut);
             FakeTransmission lost = send(0, 1, start + 1);
-            network.remove(CUT);
+            network.deactivate(cut);
             FakeTransmission behind = send(0, 1, start + 2);
             network.disconnect(2);
             assertThat(behind.isLost()).isFalse();
@@ -177,23 +178,23 @@ final class InOrderTransportTest {
                 IN_ORDER.withRetransmission(new Retransmission(Duration.ofMillis(200), Duration.ofSeconds(1), 0)),
                 CLUSTER,
                 1);
-        careless.add(CUT);
+        careless.activate(cut);
         FakeTransmission message = new FakeTransmission(7, 0, 1, 0, 100, time);
         careless.transmit(message);
         assertThat(message.dropped()).isEqualTo(DropReason.PARTITION);
-        careless.remove(CUT);
+        careless.deactivate(cut);
         assertThat(FakeTransmission.send(careless, MILLI_NANOS).delay()).isEqualTo(DELAY);
     }
 
     @Test
     void aHostThatHasToKnowAtOnceLosesWhatIsLost() {
-        network.add(CUT);
+        network.activate(cut);
         assertThat(FakeTransmission.send(network, 0).dropped()).isEqualTo(DropReason.PARTITION);
     }
 
     @Test
     void otherPairsDoNotWait() {
-        network.add(CUT);
+        network.activate(cut);
         send(0, 1, 0);
         assertThat(send(0, 2, 0).delay()).isEqualTo(DELAY);
         assertThat(send(2, 1, 0).delay()).isEqualTo(DELAY);

@@ -65,14 +65,16 @@ final class KeyedFateTest {
     void aDegradationMovesNoDrawOfTheNetwork() {
         ModeledNetwork plain = new ModeledNetwork(ALL_STAGES, CLUSTER, 3);
         ModeledNetwork degraded = new ModeledNetwork(ALL_STAGES, CLUSTER, 3);
-        degraded.add(new LinkRule.Degradation(
-                LinkSet.oneWay(4, List.of(0), List.of(1)),
-                9,
-                DurationDistribution.constant(Duration.ofMillis(2)),
-                0,
-                0,
-                0,
-                0));
+        degraded.activate(new ActiveRule(
+                new LinkRule.Degradation(
+                        LinkSet.oneWay(4, List.of(0), List.of(1)),
+                        9,
+                        DurationDistribution.constant(Duration.ofMillis(2)),
+                        0,
+                        0,
+                        0,
+                        0),
+                null));
         for (int i = 0; i < MESSAGES; i++) {
             FakeTransmission before = FakeTransmission.send(plain, i * 1_000_000L);
             FakeTransmission after = FakeTransmission.send(degraded, i * 1_000_000L);

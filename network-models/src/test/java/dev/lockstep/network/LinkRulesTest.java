@@ -20,31 +20,31 @@ final class LinkRulesTest {
 
     @Test
     void aLinkIsBlockedWhileSomeRuleBlocksIt() {
-        LinkRule one = new LinkRule.Block(LinkSet.oneWay(NODES, List.of(0), List.of(1, 2)));
-        LinkRule other = new LinkRule.Block(LinkSet.oneWay(NODES, List.of(0, 3), List.of(1)));
-        network.add(one);
-        network.add(other);
+        ActiveRule one = new ActiveRule(new LinkRule.Block(LinkSet.oneWay(NODES, List.of(0), List.of(1, 2))), null);
+        ActiveRule other = new ActiveRule(new LinkRule.Block(LinkSet.oneWay(NODES, List.of(0, 3), List.of(1))), null);
+        network.activate(one);
+        network.activate(other);
         assertThat(blocked(0, 1)).isTrue();
         assertThat(blocked(3, 1)).isTrue();
         assertThat(blocked(0, 2)).isTrue();
         assertThat(blocked(1, 0)).isFalse();
-        network.remove(one);
+        network.deactivate(one);
         assertThat(blocked(0, 1)).isTrue();
         assertThat(blocked(0, 2)).isFalse();
-        network.remove(other);
+        network.deactivate(other);
         assertThat(blocked(0, 1)).isFalse();
     }
 
     @Test
     void theSameRuleTwiceIsTakenBackTwice() {
         LinkRule rule = new LinkRule.Block(LinkSet.oneWay(NODES, List.of(0), List.of(1)));
-        network.add(rule);
-        network.add(rule);
-        network.remove(rule);
+        ActiveRule first = new ActiveRule(rule, null);
+        ActiveRule second = new ActiveRule(rule, null);
+        network.activate(first);
+        network.activate(second);
+        network.deactivate(first);
         assertThat(blocked(0, 1)).isTrue();
-        network.remove(rule);
-        assertThat(blocked(0, 1)).isFalse();
-        network.remove(rule);
+        network.deactivate(second);
         assertThat(blocked(0, 1)).isFalse();
     }
 
@@ -61,8 +61,8 @@ final class LinkRulesTest {
 
     @Test
     void delaysOfDegradationsAddOnTheirLinksOnly() {
-        network.add(degradation(1, Duration.ofMillis(3), 0));
-        network.add(degradation(2, Duration.ofMillis(4), 0));
+        network.activate(new ActiveRule(degradation(1, Duration.ofMillis(3), 0), null));
+        network.activate(new ActiveRule(degradation(2, Duration.ofMillis(4), 0), null));
         assertThat(send(network, 0, 1, 0, 1).delay()).isEqualTo(7_250_000);
         assertThat(send(network, 1, 0, 0, 1).delay()).isEqualTo(250_000);
     }
@@ -70,8 +70,8 @@ final class LinkRulesTest {
     /** The accepted error is four standard errors. */
     @Test
     void probabilitiesOfDegradationsCombineAsIndependentChances() {
-        network.add(degradation(1, Duration.ZERO, 0.5));
-        network.add(degradation(2, Duration.ZERO, 0.5));
+        network.activate(new ActiveRule(degradation(1, Duration.ZERO, 0.5), null));
+        network.activate(new ActiveRule(degradation(2, Duration.ZERO, 0.5), null));
         int lost = 0;
         for (int i = 0; i < 100_000; i++) {
             lost += send(network, 0, 1, i, 1).isLost() ? 1 : 0;
@@ -81,14 +81,16 @@ final class LinkRulesTest {
 
     @Test
     void degradationsDoubleHoldUpAndDamage() {
-        LinkRule all = new LinkRule.Degradation(
-                LinkSet.oneWay(NODES, List.of(0), List.of(1)), 1, DurationDistribution.ZERO, 0, 1, 1, 1);
-        network.add(all);
+        ActiveRule all = new ActiveRule(
+                new LinkRule.Degradation(
+                        LinkSet.oneWay(NODES, List.of(0), List.of(1)), 1, DurationDistribution.ZERO, 0, 1, 1, 1),
+                null);
+        network.activate(all);
         FakeTransmission message = send(network, 0, 1, 0, 1);
         assertThat(message.arrivals()).hasSize(2);
         assertThat(message.arrivals().get(0)).isGreaterThan(250_000);
         assertThat(message.damagedCopies()).isEqualTo(2);
-        network.remove(all);
+        network.deactivate(all);
         assertThat(send(network, 0, 1, 0, 1).delay()).isEqualTo(250_000);
     }
 

@@ -31,10 +31,11 @@ final class RateLimitsTest {
                 LockstepMapper.yaml().read("{" + fields + "}", NetworkConfig.class), new Cluster(4, 0), 1);
     }
 
-    private LinkRule limit(String rate, long endNanos) {
-        LinkRule rule =
-                new LinkRule.Limit(LinkSet.oneWay(4, List.of(0, 1), List.of(1, 2)), BitRate.parse(rate), endNanos);
-        network.add(rule);
+    private ActiveRule limit(String rate, long endNanos) {
+        ActiveRule rule = new ActiveRule(
+                new LinkRule.Limit(LinkSet.oneWay(4, List.of(0, 1), List.of(1, 2)), BitRate.parse(rate), endNanos),
+                null);
+        network.activate(rule);
         return rule;
     }
 
@@ -76,8 +77,10 @@ final class RateLimitsTest {
                 isFault ? config : config.withBandwidth(Bandwidth.ofMegabits(38)), new Cluster(9, 0), 1);
         List<Integer> receivers = IntStream.range(1, 9).boxed().toList();
         if (isFault) {
-            network.add(new LinkRule.Limit(
-                    LinkSet.oneWay(9, List.of(0), receivers), BitRate.parse("38Mbps"), Long.MAX_VALUE));
+            network.activate(new ActiveRule(
+                    new LinkRule.Limit(
+                            LinkSet.oneWay(9, List.of(0), receivers), BitRate.parse("38Mbps"), Long.MAX_VALUE),
+                    null));
         }
         List<List<FakeTransmission>> copies =
                 receivers.stream().map(to -> send(0, to, 1, 500_000)).toList();
@@ -101,10 +104,10 @@ final class RateLimitsTest {
     void theNextLowestLimitAppliesWhenOneIsRemoved(String config) {
         network = network(config);
         limit("1Mbps", Long.MAX_VALUE);
-        LinkRule lowest = limit("1bps", Long.MAX_VALUE);
+        ActiveRule lowest = limit("1bps", Long.MAX_VALUE);
         List<FakeTransmission> sent = send(0, 1, 10, BYTES);
         time.passUntil(SECOND);
-        network.remove(lowest);
+        network.deactivate(lowest);
 
         assertThat(lastSeconds(sent)).isBetween(2.0, 2.16);
     }
@@ -114,11 +117,11 @@ final class RateLimitsTest {
     @ValueSource(strings = {PLAIN, CUBIC})
     void theBacklogOfAPartitionIsLimitedToo(String config) {
         network = network(config);
-        LinkRule block = new LinkRule.Block(LinkSet.oneWay(4, List.of(0), List.of(1)));
-        network.add(block);
+        ActiveRule block = new ActiveRule(new LinkRule.Block(LinkSet.oneWay(4, List.of(0), List.of(1))), null);
+        network.activate(block);
         List<FakeTransmission> sent = send(0, 1, 100, BYTES);
         time.passUntil(SECOND);
-        network.remove(block);
+        network.deactivate(block);
         limit("1Mbps", Long.MAX_VALUE);
 
         assertThat(lastSeconds(sent)).isBetween(11.0, 12.0);

@@ -24,7 +24,7 @@ class RuleIndexTest {
                 assertThat(index.remove(removed)).isTrue();
                 assertThat(index.remove(removed)).isFalse();
             } else {
-                ActiveRule rule = new ActiveRule(new LinkRule.Block(links(random)));
+                ActiveRule rule = new ActiveRule(new LinkRule.Block(links(random)), null);
                 active.add(rule);
                 index.add(rule, rule);
             }

@@ -16,6 +16,7 @@ import dev.lockstep.protocol.Places;
 import dev.lockstep.random.Distribution;
 import dev.lockstep.random.Mix;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.LongSummaryStatistics;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -37,8 +38,13 @@ class SharedNicTest {
         }
     }
 
-    private final Cluster cluster =
-            new Cluster(REPLICAS, 1, Places.ONE, InitialRecords.NONE, new Placement(1, REPLICAS, 1, 1), NodeKinds.NONE);
+    private final Cluster cluster = new Cluster(
+            REPLICAS,
+            1,
+            Places.ONE,
+            InitialRecords.NONE,
+            new Placement(1, REPLICAS, 1, 1, Collections.emptySortedMap()),
+            NodeKinds.NONE);
     private final ModeledNetwork network = new ModeledNetwork(
             NetworkConfig.defaults()
                     .withDatagrams()
@@ -57,7 +63,9 @@ class SharedNicTest {
 
         assertThat(latencies.getAverage() - TRANSMISSION_NANOS)
                 .isCloseTo(load * TRANSMISSION_NANOS / (2 * (1 - load)), withinPercentage(7));
-        assertThat(IntStream.range(0, REPLICAS).mapToDouble(network::cardNanos).sum())
+        assertThat(IntStream.range(0, REPLICAS)
+                        .mapToDouble(network.statistics()::sentNanos)
+                        .sum())
                 .isEqualTo(network.statistics().sharedNicNanos(0))
                 .isEqualTo(MESSAGES * TRANSMISSION_NANOS);
         assertThat(network.statistics().sharedNicNanos(REPLICAS)).isZero();

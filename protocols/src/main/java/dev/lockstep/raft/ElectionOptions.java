@@ -50,31 +50,9 @@ public record ElectionOptions(
     @Internal
     public ElectionOptions {}
 
-    /** Creates options with fixed election timeouts. */
-    @Internal
-    public ElectionOptions(
-            boolean preVote,
-            boolean checkQuorum,
-            boolean stickiness,
-            boolean leadershipTransfer,
-            boolean preferLongestConnected) {
-        this(
-                preVote,
-                checkQuorum,
-                stickiness,
-                leadershipTransfer,
-                preferLongestConnected,
-                AdaptiveTimeoutOptions.DEFAULTS);
-    }
-
     /** Creates options under which a stopping leader transfers to its most up-to-date voter. */
     public ElectionOptions(boolean preVote, boolean checkQuorum, boolean stickiness, boolean leadershipTransfer) {
-        this(preVote, checkQuorum, stickiness, leadershipTransfer, false);
-    }
-
-    /** Creates options with the default setting for leadership transfer. */
-    public ElectionOptions(boolean preVote, boolean checkQuorum, boolean stickiness) {
-        this(preVote, checkQuorum, stickiness, DEFAULTS.leadershipTransfer);
+        this(preVote, checkQuorum, stickiness, leadershipTransfer, false, AdaptiveTimeoutOptions.DEFAULTS);
     }
 
     /** Returns a copy with the given options for adaptive election timeouts. */

@@ -87,7 +87,8 @@ final class RandomOptions {
                 draw.happens("check quorum", HALF),
                 stickiness,
                 transfers,
-                base.elections().preferLongestConnected() || draw.rarely("longest connected"));
+                base.elections().preferLongestConnected() || draw.rarely("longest connected"),
+                AdaptiveTimeoutOptions.DEFAULTS);
     }
 
     private ReplicationOptions replication() {

@@ -40,7 +40,7 @@ public record RequestOptions(
      * every request.
      */
     public static final RequestOptions DEFAULTS =
-            new RequestOptions(false, List.of(), Duration.ZERO, 0, Duration.ZERO, false);
+            new RequestOptions(false, List.of(), Duration.ZERO, 0, Duration.ZERO, false, false);
 
     /**
      * Validates the options.
@@ -75,17 +75,6 @@ public record RequestOptions(
             throw new IllegalArgumentException(
                     "requests.maxUncommitted=" + maxUncommitted + " must not be negative; 0 means no limit");
         }
-    }
-
-    /** Creates options for clients that resend their requests. */
-    public RequestOptions(
-            boolean forwarding,
-            List<Integer> members,
-            Duration timeout,
-            int maxUncommitted,
-            Duration maxBackoff,
-            boolean deduplicateAcrossTerms) {
-        this(forwarding, members, timeout, maxUncommitted, maxBackoff, deduplicateAcrossTerms, false);
     }
 
     /** Returns a copy with the given {@link #atMostOnce}. */

@@ -24,11 +24,6 @@ public sealed interface ServerMessage extends RaftMessage {
         private static final long KIND = ContentHash.hash("request-vote");
         private static final long DISRUPTIVE_KIND = ContentHash.hash("disruptive-request-vote");
 
-        /** Creates the request for an election that was started by a timeout. */
-        RequestVote(long term, int candidate, long lastLogIndex, long lastLogTerm) {
-            this(term, candidate, lastLogIndex, lastLogTerm, false);
-        }
-
         @Override
         public int sizeBytes() {
             return HEADER_BYTES + 28;

@@ -71,11 +71,6 @@ public sealed interface Command {
 
         private static final long KIND = ContentHash.hash("open-session");
 
-        /** Creates the request of a client that knows of no open session. */
-        public OpenSession(int client, long nonce) {
-            this(client, nonce, NONE);
-        }
-
         @Override
         public int sizeBytes() {
             return replaces == NONE ? 12 : 20;

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class CheckQuorumTest {
 
     private static final RaftOptions OPTIONS =
-            RaftOptions.DEFAULTS.withElections(new ElectionOptions(false, true, false));
+            RaftOptions.DEFAULTS.withElections(new ElectionOptions(false, true, false, true));
 
     private final ServerUnderTest leader = ServerUnderTest.leaderWithLog(OPTIONS, 2, 1);
 

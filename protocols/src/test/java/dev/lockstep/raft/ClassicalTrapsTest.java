@@ -42,7 +42,7 @@ class ClassicalTrapsTest {
                 ? null
                 : message);
         cluster.simulation.setDiskFactor(1, 1000);
-        cluster.ask(0, new ClientRequest(new Command.OpenSession(cluster.client(), 1)));
+        cluster.ask(0, new ClientRequest(new Command.OpenSession(cluster.client(), 1, Command.OpenSession.NONE)));
         cluster.runUntil("server 1 has entry 2", () -> cluster.server(1).log.lastIndex() == 2);
         cluster.simulation.crash(1, DiskFate.KEEP);
         cluster.restart(1).runUntil("entry 2 is committed", () -> cluster.server(0).commitIndex == 2);
@@ -61,7 +61,7 @@ class ClassicalTrapsTest {
         ScriptedCluster cluster = new ScriptedCluster(3, OPTIONS.withSnapshots(new SnapshotOptions(5, 0, 0, 0, 1_000)));
         cluster.elect(0).run(A_WHILE);
         cluster.messages((from, to, message) -> from == 2 || to == 2 ? null : message);
-        cluster.ask(0, new ClientRequest(new Command.OpenSession(cluster.client(), 1)))
+        cluster.ask(0, new ClientRequest(new Command.OpenSession(cluster.client(), 1, Command.OpenSession.NONE)))
                 .run(A_WHILE);
         long session = ((SessionOpened) cluster.answers().get(0)).session();
         ClientRequest first = request(cluster, session, 1);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** §8, client interaction, and the dissertation's section 6.3, as servers see them. */
 class ClientRequestTest {
 
-    private static final Command.OpenSession OPEN = new Command.OpenSession(CLIENT, 77);
+    private static final Command.OpenSession OPEN = new Command.OpenSession(CLIENT, 77, Command.OpenSession.NONE);
 
     private final ServerUnderTest leader = ServerUnderTest.leaderWithLog(2);
 
@@ -64,7 +64,7 @@ class ClientRequestTest {
     @Test
     void aClientThatHasAnotherSessionOpenThanItNamesIsToldWhich() {
         open();
-        leader.request(new Command.OpenSession(CLIENT, 78));
+        leader.request(new Command.OpenSession(CLIENT, 78, Command.OpenSession.NONE));
         assertThat(leader.context.sentTo(CLIENT)).containsExactly(new OtherSessionOpen(78, 2));
 
         leader.request(new Command.OpenSession(CLIENT, 78, 2));

@@ -23,7 +23,7 @@ class DisruptiveServerTest {
 
     @Test
     void withoutPrecautionsARemovedServerDeposesTheLeaderAgainAndAgain() {
-        run(1, new ElectionOptions(false, false, false));
+        run(1, new ElectionOptions(false, false, false, true));
 
         assertThat(electionsAfterRemoval).isGreaterThan(10);
     }
@@ -33,7 +33,7 @@ class DisruptiveServerTest {
     @CsvSource({"true, false", "false, true", "true, true"})
     void preVotesOrStickinessKeepTheLeader(boolean preVote, boolean stickiness) {
         for (long seed = 1; seed <= 10; seed++) {
-            RaftCluster cluster = run(seed, new ElectionOptions(preVote, true, stickiness));
+            RaftCluster cluster = run(seed, new ElectionOptions(preVote, true, stickiness, true));
 
             assertThat(electionsAfterRemoval).as("seed %d", seed).isZero();
             assertThat(cluster.counts().succeeded).as("seed %d", seed).isEqualTo(OPERATIONS);
@@ -44,7 +44,7 @@ class DisruptiveServerTest {
     @ParameterizedTest
     @CsvSource({"true, 0", "false, 1"})
     void aServerThatIsAddedAgainDisturbsOnlyIfItsTermHasGrown(boolean preVote, int elections) {
-        RaftCluster cluster = cluster(1, new ElectionOptions(preVote, true, true));
+        RaftCluster cluster = cluster(1, new ElectionOptions(preVote, true, true, true));
         cluster.withAction(Duration.ofSeconds(10), 2, new AddServer(3));
         int[] electionsAtReturn = new int[1];
         cluster.simulation().schedule(10_000_000_000L, host -> electionsAtReturn[0] = electionsAfterRemoval);

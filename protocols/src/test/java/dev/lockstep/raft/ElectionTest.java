@@ -43,7 +43,7 @@ class ElectionTest {
                 3,
                 switch (kind) {
                     case "append" -> new AppendEntries(7, 3, 0, 0, LogSlice.EMPTY, 0, 1);
-                    case "request" -> new RequestVote(7, 3, 0, 0);
+                    case "request" -> new RequestVote(7, 3, 0, 0, false);
                     case "vote" -> new Vote(7, false);
                     case "appended" -> new Appended(7, 1, 0);
                     default -> new Rejected(7, 1, 0, 0);
@@ -59,7 +59,7 @@ class ElectionTest {
     void aRequestWithAStaleTermIsRejectedWithTheCurrentOne() {
         server.receive(3, new Vote(5, false));
 
-        server.receive(1, new RequestVote(4, 1, 0, 0));
+        server.receive(1, new RequestVote(4, 1, 0, 0, false));
         server.receive(2, new AppendEntries(4, 2, 0, 0, LogSlice.EMPTY, 0, 9));
 
         assertThat(server.context.sentTo(1)).containsExactly(new Vote(5, false));
@@ -71,7 +71,7 @@ class ElectionTest {
     void aDamagedMessageIsDropped() {
         server.context.clearEffects();
 
-        server.receive(1, new Damaged(new RequestVote(4, 1, 0, 0)));
+        server.receive(1, new Damaged(new RequestVote(4, 1, 0, 0, false)));
 
         assertThat(server.context.effects()).isEmpty();
         assertThat(server.term()).isZero();
@@ -85,7 +85,7 @@ class ElectionTest {
 
         assertThat(server.role()).isEqualTo(RoleName.CANDIDATE);
         assertThat(server.term()).isEqualTo(1);
-        RequestVote request = new RequestVote(1, 0, 0, 0);
+        RequestVote request = new RequestVote(1, 0, 0, 0, false);
         assertThat(server.context.sent())
                 .containsExactly(
                         new Effect.Sent(1, request),
@@ -112,7 +112,7 @@ class ElectionTest {
         server.appendsFrom(3, 1, 0, 0, 0, ServerUnderTest.entriesOfTerms(1));
         long remaining = server.context.remainingNanos(RaftTimer.ELECTION);
 
-        server.receive(1, new RequestVote(2, 1, 0, 0));
+        server.receive(1, new RequestVote(2, 1, 0, 0, false));
 
         assertThat(server.context.remainingNanos(RaftTimer.ELECTION)).isEqualTo(remaining);
     }
@@ -134,8 +134,8 @@ class ElectionTest {
 
     @Test
     void aFollowerGrantsAtMostOneVotePerTerm() {
-        server.receive(1, new RequestVote(1, 1, 0, 0));
-        server.receive(2, new RequestVote(1, 2, 0, 0));
+        server.receive(1, new RequestVote(1, 1, 0, 0, false));
+        server.receive(2, new RequestVote(1, 2, 0, 0, false));
 
         assertThat(server.context.sentTo(1)).containsExactly(new Vote(1, true));
         assertThat(server.context.sentTo(2)).containsExactly(new Vote(1, false));
@@ -143,8 +143,8 @@ class ElectionTest {
 
     @Test
     void aVoteWhoseAnswerWasLostIsGivenAgainToTheSameCandidate() {
-        server.receive(1, new RequestVote(1, 1, 0, 0));
-        server.receive(1, new RequestVote(1, 1, 0, 0));
+        server.receive(1, new RequestVote(1, 1, 0, 0, false));
+        server.receive(1, new RequestVote(1, 1, 0, 0, false));
 
         assertThat(server.context.sentTo(1)).containsExactly(new Vote(1, true), new Vote(1, true));
     }
@@ -152,7 +152,7 @@ class ElectionTest {
     @Test
     void aCandidateDoesNotVoteForAnotherInItsTerm() {
         server.electionTimeout();
-        server.receive(1, new RequestVote(1, 1, 0, 0));
+        server.receive(1, new RequestVote(1, 1, 0, 0, false));
 
         assertThat(server.lastTo(1)).isEqualTo(new Vote(1, false));
     }
@@ -221,7 +221,7 @@ class ElectionTest {
 
         assertThat(server.role()).isEqualTo(RoleName.CANDIDATE);
         assertThat(server.term()).isEqualTo(2);
-        assertThat(server.lastTo(4)).isEqualTo(new RequestVote(2, 0, 0, 0));
+        assertThat(server.lastTo(4)).isEqualTo(new RequestVote(2, 0, 0, 0, false));
     }
 
     @Test

@@ -25,7 +25,7 @@ class ForwardingClusterTest {
     void underFaultsTheInvariantsHoldAndEveryOperationEnds(ReadMode mode) {
         for (long seed = 0; seed < 4; seed++) {
             RaftOptions options = OPTIONS.withReads(new ReadOptions(mode))
-                    .withElections(new ElectionOptions(seed % 2 == 0, true, true))
+                    .withElections(new ElectionOptions(seed % 2 == 0, true, true, true))
                     .withLeaderPriorities(seed % 3 == 0 ? List.of(1, 2, 3, 0, 0) : List.of());
             RaftCluster.Counts counts =
                     RaftClusterTest.underFaults(seed, options).run().counts();
@@ -69,16 +69,16 @@ class ForwardingClusterTest {
     void inconsistentOptionsAreRejected() {
         assertThatThrownBy(() -> cluster(OPTIONS.withRequests(through(3))))
                 .hasMessage("requests.members=[3] must contain only servers from 0 to 2");
-        assertThatThrownBy(() -> new RequestOptions(true, List.of(), Duration.ZERO, 0, Duration.ZERO, true))
+        assertThatThrownBy(() -> new RequestOptions(true, List.of(), Duration.ZERO, 0, Duration.ZERO, true, false))
                 .hasMessageContaining("must be above zero with requests.forwarding=true");
-        assertThatThrownBy(() -> new RequestOptions(false, List.of(), ofSeconds(1), 0, Duration.ZERO, true))
+        assertThatThrownBy(() -> new RequestOptions(false, List.of(), ofSeconds(1), 0, Duration.ZERO, true, false))
                 .hasMessageContaining("giveUpAfter");
         assertThatThrownBy(() -> OPTIONS.withTimeouts(ofMillis(100), ofMillis(200), ofMillis(50)))
                 .hasMessageContaining("at least 3 times heartbeatInterval");
     }
 
     private static RequestOptions through(Integer... members) {
-        return new RequestOptions(true, List.of(members), ofSeconds(1), 0, Duration.ZERO, true);
+        return new RequestOptions(true, List.of(members), ofSeconds(1), 0, Duration.ZERO, true, false);
     }
 
     private static RaftCluster cluster(RaftOptions options) {

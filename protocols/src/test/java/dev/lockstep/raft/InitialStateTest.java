@@ -30,7 +30,7 @@ class InitialStateTest {
                     assertThat(recovered.entries().size()).isEqualTo(1);
                 }));
         // its vote of this term is given
-        server.receive(4, new RequestVote(3, 4, 3, 3));
+        server.receive(4, new RequestVote(3, 4, 3, 3, false));
         assertThat(server.context.sentTo(4)).containsExactly(new Vote(3, false));
     }
 
@@ -38,8 +38,8 @@ class InitialStateTest {
     void aServerWithALongerLogRefusesItsVote() {
         ServerUnderTest server = fresh(new InitialState(1, null, List.of(2, 1, 3, 0, 0)));
 
-        server.receive(1, new RequestVote(2, 1, 1, 1));
-        server.receive(2, new RequestVote(2, 2, 3, 1));
+        server.receive(1, new RequestVote(2, 1, 1, 1, false));
+        server.receive(2, new RequestVote(2, 2, 3, 1, false));
 
         assertThat(server.context.sentTo(1)).containsExactly(new Vote(2, false));
         assertThat(server.context.sentTo(2)).containsExactly(new Vote(2, true));

@@ -77,7 +77,8 @@ class JointConsensusTest {
 
     @Test
     void aPreCandidateNeedsBothMajorities() {
-        ServerUnderTest candidate = followerInJoint(OPTIONS.withElections(new ElectionOptions(true, false, false)));
+        ServerUnderTest candidate =
+                followerInJoint(OPTIONS.withElections(new ElectionOptions(true, false, false, true)));
         candidate.electionTimeout();
 
         candidate.receive(3, new PreVote(1, 2, true));
@@ -90,7 +91,7 @@ class JointConsensusTest {
 
     @Test
     void theCheckOfTheQuorumNeedsBothMajorities() {
-        ServerUnderTest leader = leaderInJoint(OPTIONS.withElections(new ElectionOptions(false, true, false)));
+        ServerUnderTest leader = leaderInJoint(OPTIONS.withElections(new ElectionOptions(false, true, false, true)));
         leader.expire(RaftTimer.QUORUM); // elected a moment ago: begins to listen
 
         leader.acknowledges(1, 1);

@@ -32,8 +32,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Dissertation 4.2.2: the leader itself is removed. */
 class LeaderRemovalTest {
 
-    private static final RaftOptions OPTIONS =
-            MembersUnderTest.options(Changes.SINGLE_SERVER).withElections(new ElectionOptions(false, false, false));
+    private static final RaftOptions OPTIONS = MembersUnderTest.options(Changes.SINGLE_SERVER)
+            .withElections(new ElectionOptions(false, false, false, true));
 
     private final ServerUnderTest leader = leader(OPTIONS);
 

@@ -268,7 +268,7 @@ class LeadershipTransferTest {
     void aCandidateThatMayDisturbGetsVotesThoughTheLeaderIsHeard() {
         ServerUnderTest voter = ServerUnderTest.followerWithLog(OPTIONS, 2, 1);
 
-        voter.receive(1, new RequestVote(3, 1, 1, 1));
+        voter.receive(1, new RequestVote(3, 1, 1, 1, false));
         assertThat(voter.context.sentTo(1)).isEmpty();
 
         voter.receive(1, new RequestVote(3, 1, 1, 1, true));
@@ -277,7 +277,7 @@ class LeadershipTransferTest {
 
     @Test
     void whetherItMayDisturbIsPartOfWhatARequestSaysAndCostsNoByte() {
-        RequestVote plain = new RequestVote(3, 1, 1, 1);
+        RequestVote plain = new RequestVote(3, 1, 1, 1, false);
         RequestVote disruptive = new RequestVote(3, 1, 1, 1, true);
 
         assertThat(disruptive.contentHash()).isNotEqualTo(plain.contentHash());

@@ -24,7 +24,7 @@ class LeaseTest {
 
     private static final RaftOptions OPTIONS = RaftOptions.DEFAULTS
             .withTimeouts(Duration.ofMillis(1000), Duration.ofMillis(2000), Duration.ofMillis(100))
-            .withElections(new ElectionOptions(false, false, true))
+            .withElections(new ElectionOptions(false, false, true, true))
             .withReads(new ReadOptions(ReadMode.LEASE, 0.25));
 
     @Test
@@ -137,11 +137,11 @@ class LeaseTest {
         follower.context.advance(Duration.ofMillis(999));
         follower.context.clearEffects();
 
-        follower.receive(2, new RequestVote(7, 2, 5, 5));
+        follower.receive(2, new RequestVote(7, 2, 5, 5, false));
         assertThat(follower.context.sentTo(2)).isEmpty();
 
         follower.context.advance(Duration.ofMillis(1));
-        follower.receive(2, new RequestVote(7, 2, 5, 5));
+        follower.receive(2, new RequestVote(7, 2, 5, 5, false));
         assertThat(follower.lastTo(2)).isEqualTo(new Vote(7, true));
     }
 
@@ -150,11 +150,11 @@ class LeaseTest {
         ServerUnderTest restarted = ServerUnderTest.fresh(OPTIONS);
         restarted.context.advance(Duration.ofMillis(999));
 
-        restarted.receive(2, new RequestVote(7, 2, 5, 5));
+        restarted.receive(2, new RequestVote(7, 2, 5, 5, false));
         assertThat(restarted.context.sentTo(2)).isEmpty();
 
         restarted.context.advance(Duration.ofMillis(1));
-        restarted.receive(2, new RequestVote(7, 2, 5, 5));
+        restarted.receive(2, new RequestVote(7, 2, 5, 5, false));
         assertThat(restarted.lastTo(2)).isEqualTo(new Vote(7, true));
     }
 

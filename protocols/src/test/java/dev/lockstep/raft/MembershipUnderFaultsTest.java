@@ -58,7 +58,7 @@ class MembershipUnderFaultsTest {
 
     private static RaftOptions options(long seed, Changes changes) {
         int initial = 1 + (int) (seed % 5);
-        ElectionOptions elections = new ElectionOptions(seed % 2 == 0, seed % 3 != 0, seed % 5 != 0);
+        ElectionOptions elections = new ElectionOptions(seed % 2 == 0, seed % 3 != 0, seed % 5 != 0, true);
         SnapshotOptions snapshots =
                 seed % 4 == 0 ? SnapshotOptions.NEVER : new SnapshotOptions(1 + seed % 30, 0, 0, seed % 7, 200);
         return RaftCluster.OPTIONS

@@ -104,7 +104,7 @@ class PartialConnectivityTest {
     /** The worst that happens with twenty seeds. */
     private static Service worstService(boolean preVote, boolean checkQuorum, boolean stickiness, CutShape shape) {
         RaftOptions options = RaftCluster.OPTIONS
-                .withElections(new ElectionOptions(preVote, checkQuorum, stickiness))
+                .withElections(new ElectionOptions(preVote, checkQuorum, stickiness, true))
                 // every operation is an entry, so that service means that entries are committed
                 .withReads(new ReadOptions(ReadMode.LOG));
         Service worst = Service.KEPT;

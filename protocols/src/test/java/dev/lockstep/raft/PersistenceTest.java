@@ -25,7 +25,7 @@ class PersistenceTest {
         ServerUnderTest server = ServerUnderTest.fresh();
         server.context.clearEffects();
 
-        server.receive(1, new RequestVote(1, 1, 0, 0));
+        server.receive(1, new RequestVote(1, 1, 0, 0, false));
 
         assertForcedBeforeFirstSend(server);
     }
@@ -34,7 +34,7 @@ class PersistenceTest {
     void aTermIsOnDiskBeforeItIsAnswered() {
         ServerUnderTest server = ServerUnderTest.followerWithLog(1, 1);
 
-        server.receive(1, new RequestVote(5, 1, 0, 0));
+        server.receive(1, new RequestVote(5, 1, 0, 0, false));
 
         assertThat(server.lastTo(1)).isEqualTo(new Vote(5, false));
         assertForcedBeforeFirstSend(server);
@@ -146,7 +146,7 @@ class PersistenceTest {
     @Test
     void aRestartedServerKnowsItsTermVoteAndLog() {
         ServerUnderTest server = ServerUnderTest.followerWithLog(3, 1, 2, 3);
-        server.receive(1, new RequestVote(4, 1, 3, 3));
+        server.receive(1, new RequestVote(4, 1, 3, 3, false));
 
         ServerUnderTest again =
                 ServerUnderTest.restarted(server.context.storage().afterLosingUnsynced());
@@ -154,8 +154,8 @@ class PersistenceTest {
         assertThat(again.term()).isEqualTo(4);
         assertThat(again.logTerms()).containsExactly(1L, 2L, 3L);
         assertThat(again.role()).isEqualTo(RoleName.FOLLOWER);
-        again.receive(2, new RequestVote(4, 2, 3, 3));
-        again.receive(1, new RequestVote(4, 1, 3, 3));
+        again.receive(2, new RequestVote(4, 2, 3, 3, false));
+        again.receive(1, new RequestVote(4, 1, 3, 3, false));
         assertThat(again.context.sentTo(2)).containsExactly(new Vote(4, false));
         assertThat(again.context.sentTo(1)).containsExactly(new Vote(4, true));
     }
@@ -238,10 +238,10 @@ class PersistenceTest {
     @Test
     void aPromiseIsToldToObserversWhenItIsCertainToBeOnDisk() {
         ServerUnderTest server = ServerUnderTest.fresh();
-        server.receive(1, new RequestVote(1, 1, 0, 0));
+        server.receive(1, new RequestVote(1, 1, 0, 0, false));
         assertThat(server.context.emitted(RaftEvent.Promised.class)).isEmpty();
 
-        server.receive(2, new RequestVote(1, 2, 0, 0));
+        server.receive(2, new RequestVote(1, 2, 0, 0, false));
         assertThat(server.context.emitted(RaftEvent.Promised.class)).containsExactly(new RaftEvent.Promised(1, 1));
     }
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PreVoteTest {
 
     private static final RaftOptions OPTIONS =
-            RaftOptions.DEFAULTS.withElections(new ElectionOptions(true, false, false));
+            RaftOptions.DEFAULTS.withElections(new ElectionOptions(true, false, false, true));
     private static final Duration MIN = OPTIONS.electionTimeoutMin();
 
     private final ServerUnderTest server = ServerUnderTest.fresh(OPTIONS);
@@ -52,7 +52,7 @@ class PreVoteTest {
 
         assertThat(server.role()).isEqualTo(RoleName.CANDIDATE);
         assertThat(server.term()).isEqualTo(1);
-        assertThat(server.lastTo(4)).isEqualTo(new RequestVote(1, 0, 0, 0));
+        assertThat(server.lastTo(4)).isEqualTo(new RequestVote(1, 0, 0, 0, false));
     }
 
     @Test
@@ -71,7 +71,7 @@ class PreVoteTest {
 
     @Test
     void aPreVoteForAnotherElectionDoesNotCount() {
-        server.receive(1, new RequestVote(1, 1, 0, 0));
+        server.receive(1, new RequestVote(1, 1, 0, 0, false));
         server.electionTimeout();
 
         server.receive(1, new PreVote(1, 1, true));
@@ -111,7 +111,7 @@ class PreVoteTest {
         server.receive(4, new Vote(3, false));
         server.electionTimeout();
 
-        server.receive(2, new RequestVote(3, 2, 0, 0));
+        server.receive(2, new RequestVote(3, 2, 0, 0, false));
 
         assertThat(server.lastTo(2)).isEqualTo(new Vote(3, true));
         assertThat(server.role()).isEqualTo(RoleName.FOLLOWER);

@@ -117,7 +117,7 @@ class ReadIndexTest {
         commitOwnTerm();
         read(1);
         read(2);
-        leader.request(new Command.OpenSession(CLIENT, 7));
+        leader.request(new Command.OpenSession(CLIENT, 7, Command.OpenSession.NONE));
         read(3);
         assertThat(leader.context.sentTo(1)).hasSize(2);
 
@@ -131,7 +131,7 @@ class ReadIndexTest {
     @Test
     void aReadSeesWhatIsCommittedWhenItIsAnswered() {
         commitOwnTerm();
-        leader.request(new Command.OpenSession(CLIENT, 7));
+        leader.request(new Command.OpenSession(CLIENT, 7, Command.OpenSession.NONE));
         leader.request(new Command.Execute(CLIENT, 3, 1, 1, new KeyValueOperation.Put("key", Value.of("new"))));
         leader.syncAll();
         read(1);

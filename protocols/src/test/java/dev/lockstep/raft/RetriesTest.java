@@ -18,7 +18,7 @@ class RetriesTest {
 
     private static RaftOptions options(int maxUncommitted, Duration maxBackoff, boolean deduplicate) {
         return RaftCluster.OPTIONS.withRequests(
-                new RequestOptions(false, List.of(), Duration.ZERO, maxUncommitted, maxBackoff, deduplicate));
+                new RequestOptions(false, List.of(), Duration.ZERO, maxUncommitted, maxBackoff, deduplicate, false));
     }
 
     @Test

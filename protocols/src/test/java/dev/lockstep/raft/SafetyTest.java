@@ -21,7 +21,7 @@ class SafetyTest {
     void aVoteGoesOnlyToACandidateWhoseLogIsAtLeastAsUpToDate(long lastIndex, long lastTerm, boolean granted) {
         ServerUnderTest server = ServerUnderTest.followerWithLog(2, 1, 2, 2);
 
-        server.receive(1, new RequestVote(5, 1, lastIndex, lastTerm));
+        server.receive(1, new RequestVote(5, 1, lastIndex, lastTerm, false));
 
         assertThat(server.lastTo(1)).isEqualTo(new Vote(5, granted));
         assertThat(server.hasVoted()).isEqualTo(granted);
@@ -87,7 +87,7 @@ class SafetyTest {
         s1.acknowledges(2, 3);
         assertThat(s1.commitIndex()).isEqualTo(3);
 
-        RequestVote fromS5 = new RequestVote(5, 4, 2, 3);
+        RequestVote fromS5 = new RequestVote(5, 4, 2, 3, false);
         s2.receive(4, fromS5);
         s3.receive(4, fromS5);
         assertThat(s2.lastTo(4)).isEqualTo(new Vote(5, false));

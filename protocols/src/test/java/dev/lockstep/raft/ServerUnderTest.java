@@ -93,7 +93,8 @@ public final class ServerUnderTest {
     static LogEntry[] entriesInSession(int count) {
         LogEntry[] entries = new LogEntry[count];
         for (int i = 0; i < count; i++) {
-            entries[i] = new LogEntry(1, i == 0 ? new Command.OpenSession(CLIENT, 7) : put(i));
+            entries[i] =
+                    new LogEntry(1, i == 0 ? new Command.OpenSession(CLIENT, 7, Command.OpenSession.NONE) : put(i));
         }
         return entries;
     }

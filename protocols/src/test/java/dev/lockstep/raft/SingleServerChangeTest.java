@@ -146,7 +146,7 @@ class SingleServerChangeTest {
     void aServerVotesForACandidateThatItDoesNotKnow() {
         ServerUnderTest server = server(OPTIONS);
 
-        server.receive(4, new RequestVote(1, 4, 0, 0));
+        server.receive(4, new RequestVote(1, 4, 0, 0, false));
 
         assertThat(server.lastTo(4)).isEqualTo(new Vote(1, true));
     }
@@ -156,7 +156,7 @@ class SingleServerChangeTest {
         ServerUnderTest waiting = ServerUnderTest.fresh(4, FIVE_REPLICAS, OPTIONS);
         assertThat(waiting.context.isSet(RaftTimer.ELECTION)).isFalse();
 
-        waiting.receive(1, new RequestVote(1, 1, 0, 0));
+        waiting.receive(1, new RequestVote(1, 1, 0, 0, false));
         waiting.appendsFrom(1, 1, 0, 0, 0, entriesOfTerms(1));
         waiting.syncAll();
 

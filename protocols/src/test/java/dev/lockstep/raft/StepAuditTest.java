@@ -67,21 +67,22 @@ class StepAuditTest {
 
     @Test
     void votesAreNeitherWithheldNorGrantedWithoutReason() {
-        assertFails("depends only on", new RequestVote(2, 1, 2, 1), context -> context.send(1, new Vote(2, false)));
-        assertFails("is recorded", new RequestVote(2, 1, 2, 1), context -> context.send(1, new Vote(2, true)));
+        assertFails(
+                "depends only on", new RequestVote(2, 1, 2, 1, false), context -> context.send(1, new Vote(2, false)));
+        assertFails("is recorded", new RequestVote(2, 1, 2, 1, false), context -> context.send(1, new Vote(2, true)));
         assertFails(
                 "depends only on", new RequestPreVote(2, 1, 1, 1), context -> context.send(1, new PreVote(2, 3, true)));
     }
 
     @Test
     void aRejectedCandidateDoesNotPostponeTheElection() {
-        assertFails("postpones an election", new RequestVote(2, 1, 1, 1), server()::resetElectionTimer);
+        assertFails("postpones an election", new RequestVote(2, 1, 1, 1, false), server()::resetElectionTimer);
     }
 
     @Test
     void aCandidateAsksAllVotersTruthfully() {
         RaftTimer timer = RaftTimer.ELECTION;
-        assertFails("end of its log", timer, context -> context.send(1, new RequestVote(2, 0, 1, 1)));
+        assertFails("end of its log", timer, context -> context.send(1, new RequestVote(2, 0, 1, 1, false)));
         assertFails("only a transfer", timer, context -> context.send(1, new RequestVote(2, 0, 2, 1, true)));
         assertFails("every other voter", timer, context -> {
             server().become(context, new PreCandidate(), RoleChange.ELECTION_TIMEOUT);

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class StickinessTest {
 
     private static final RaftOptions OPTIONS =
-            RaftOptions.DEFAULTS.withElections(new ElectionOptions(false, false, true));
+            RaftOptions.DEFAULTS.withElections(new ElectionOptions(false, false, true, true));
     private static final Duration MIN = OPTIONS.electionTimeoutMin();
 
     private final ServerUnderTest server = ServerUnderTest.fresh(OPTIONS);
@@ -23,7 +23,7 @@ class StickinessTest {
         server.context.clearEffects();
         long remaining = server.context.remainingNanos(RaftTimer.ELECTION);
 
-        server.receive(1, new RequestVote(9, 1, 50, 8));
+        server.receive(1, new RequestVote(9, 1, 50, 8, false));
 
         assertThat(server.context.sent()).isEmpty();
         assertThat(server.context.remainingNanos(RaftTimer.ELECTION)).isEqualTo(remaining);
@@ -36,7 +36,7 @@ class StickinessTest {
         server.appendsFrom(3, 1, 0, 0, 0);
         server.context.advance(MIN);
 
-        server.receive(1, new RequestVote(2, 1, 0, 0));
+        server.receive(1, new RequestVote(2, 1, 0, 0, false));
 
         assertThat(server.context.sentTo(1)).containsExactly(new Vote(2, true));
     }
@@ -48,7 +48,7 @@ class StickinessTest {
         server.appendsFrom(3, 1, 0, 0, 0, ServerUnderTest.entriesOfTerms(1));
         server.context.advance(MIN.minusNanos(1));
 
-        server.receive(1, new RequestVote(9, 1, 50, 8));
+        server.receive(1, new RequestVote(9, 1, 50, 8, false));
 
         assertThat(server.term()).isEqualTo(1);
     }
@@ -59,7 +59,7 @@ class StickinessTest {
         server.receive(2, new Vote(5, false));
         server.appendsFrom(3, 1, 0, 0, 0);
 
-        server.receive(1, new RequestVote(6, 1, 0, 0));
+        server.receive(1, new RequestVote(6, 1, 0, 0, false));
 
         assertThat(server.lastTo(1)).isEqualTo(new Vote(6, true));
     }
@@ -69,7 +69,7 @@ class StickinessTest {
         server.becomeLeader();
         server.context.advance(MIN.multipliedBy(5));
 
-        server.receive(1, new RequestVote(9, 1, 50, 8));
+        server.receive(1, new RequestVote(9, 1, 50, 8, false));
 
         assertThat(server.role()).isEqualTo(RoleName.LEADER);
         assertThat(server.term()).isEqualTo(1);
@@ -80,7 +80,7 @@ class StickinessTest {
         server.appendsFrom(3, 1, 0, 0, 0);
         server.electionTimeout();
 
-        server.receive(1, new RequestVote(3, 1, 0, 0));
+        server.receive(1, new RequestVote(3, 1, 0, 0, false));
 
         assertThat(server.lastTo(1)).isEqualTo(new Vote(3, true));
     }
@@ -90,12 +90,12 @@ class StickinessTest {
         server.appendsFrom(3, 1, 0, 0, 0);
         server.context.stepClock(Duration.ofDays(1));
 
-        server.receive(1, new RequestVote(9, 1, 50, 8));
+        server.receive(1, new RequestVote(9, 1, 50, 8, false));
         assertThat(server.term()).isEqualTo(1);
 
         server.context.stepClock(Duration.ofDays(-2));
         server.context.advance(MIN);
-        server.receive(1, new RequestVote(9, 1, 50, 8));
+        server.receive(1, new RequestVote(9, 1, 50, 8, false));
         assertThat(server.term()).isEqualTo(9);
     }
 
@@ -114,7 +114,7 @@ class StickinessTest {
         ServerUnderTest plain = ServerUnderTest.fresh();
         plain.appendsFrom(3, 1, 0, 0, 0);
 
-        plain.receive(1, new RequestVote(9, 1, 50, 8));
+        plain.receive(1, new RequestVote(9, 1, 50, 8, false));
 
         assertThat(plain.lastTo(1)).isEqualTo(new Vote(9, true));
     }

@@ -27,7 +27,7 @@ class ReplicatedMachineTest {
 
     @Test
     void aRepeatedOperationIsAnsweredWithItsFirstOutcome() {
-        machine.apply(1, new Command.OpenSession(5, 0));
+        machine.apply(1, new Command.OpenSession(5, 0, Command.OpenSession.NONE));
         Command.Execute set =
                 new Command.Execute(5, 1, 1, 1, new KeyValueOperation.CompareAndSet("key", null, Value.of("a")));
 
@@ -38,7 +38,7 @@ class ReplicatedMachineTest {
 
     @Test
     void outcomesThatTheClientHasReceivedAreForgottenAndTheirOperationsAreStale() {
-        machine.apply(1, new Command.OpenSession(5, 0));
+        machine.apply(1, new Command.OpenSession(5, 0, Command.OpenSession.NONE));
         machine.apply(2, append(5, 1, 1, 1));
         machine.apply(3, append(5, 1, 2, 2));
 
@@ -48,10 +48,10 @@ class ReplicatedMachineTest {
 
     @Test
     void theSessionUsedLongestAgoExpiresWhenThereAreTooMany() {
-        machine.apply(1, new Command.OpenSession(5, 0));
-        machine.apply(2, new Command.OpenSession(6, 0));
+        machine.apply(1, new Command.OpenSession(5, 0, Command.OpenSession.NONE));
+        machine.apply(2, new Command.OpenSession(6, 0, Command.OpenSession.NONE));
         machine.apply(3, append(5, 1, 1, 1));
-        machine.apply(4, new Command.OpenSession(7, 0));
+        machine.apply(4, new Command.OpenSession(7, 0, Command.OpenSession.NONE));
 
         assertThat(machine.openSessions()).isEqualTo(2);
         assertThat(machine.apply(5, append(6, 2, 1, 1)).verdict()).isEqualTo(Verdict.EXPIRED);
@@ -60,8 +60,8 @@ class ReplicatedMachineTest {
 
     @Test
     void aClientThatStartsAgainNamesItsOldSessionWhichEndsAndGetsANewOne() {
-        machine.apply(1, new Command.OpenSession(5, 0));
-        machine.apply(2, new Command.OpenSession(5, 0));
+        machine.apply(1, new Command.OpenSession(5, 0, Command.OpenSession.NONE));
+        machine.apply(2, new Command.OpenSession(5, 0, Command.OpenSession.NONE));
         assertThat(machine.apply(3, append(5, 1, 1, 1)).verdict()).isEqualTo(Verdict.EXECUTED);
         assertThat(machine.openSession(5)).isEqualTo(1);
 
@@ -73,7 +73,7 @@ class ReplicatedMachineTest {
 
     @Test
     void aRequestOfAFormerStartThatComesLateDoesNotEndTheSessionOfThePresentOne() {
-        Command first = new Command.OpenSession(5, 0);
+        Command first = new Command.OpenSession(5, 0, Command.OpenSession.NONE);
         Command ofStartThatWasNeverAnswered = new Command.OpenSession(5, 1, 1);
         machine.apply(1, first);
         machine.apply(2, new Command.OpenSession(5, 2, 1));
@@ -94,9 +94,9 @@ class ReplicatedMachineTest {
     @Test
     void aSessionThatIsNotUsedForTooManyTicksExpires() {
         ReplicatedMachine timed = new ReplicatedMachine(new KeyValueStore(), 2, 2);
-        timed.apply(1, new Command.OpenSession(5, 0));
+        timed.apply(1, new Command.OpenSession(5, 0, Command.OpenSession.NONE));
         timed.apply(2, Command.Tick.INSTANCE);
-        timed.apply(3, new Command.OpenSession(6, 0));
+        timed.apply(3, new Command.OpenSession(6, 0, Command.OpenSession.NONE));
         timed.apply(4, Command.Tick.INSTANCE);
         assertThat(timed.openSessions()).isEqualTo(2);
 
@@ -109,7 +109,7 @@ class ReplicatedMachineTest {
     @Test
     void toKeepASessionAliveUsesItAndChangesNothingElse() {
         ReplicatedMachine timed = new ReplicatedMachine(new KeyValueStore(), 2, 1);
-        timed.apply(1, new Command.OpenSession(5, 0));
+        timed.apply(1, new Command.OpenSession(5, 0, Command.OpenSession.NONE));
         for (int i = 1; i <= 10; i++) {
             timed.apply(2 * i, Command.Tick.INSTANCE);
             Command keepAlive = new Command.Execute(5, 1, i, i, KeepAlive.INSTANCE);
@@ -122,7 +122,7 @@ class ReplicatedMachineTest {
 
     @Test
     void sessionsLastForeverWhereTimeHasNoPartInIt() {
-        machine.apply(1, new Command.OpenSession(5, 0));
+        machine.apply(1, new Command.OpenSession(5, 0, Command.OpenSession.NONE));
         for (int i = 2; i < 1000; i++) {
             machine.apply(i, Command.Tick.INSTANCE);
         }
@@ -143,7 +143,7 @@ class ReplicatedMachineTest {
     @Property(seed = "1")
     void eachOperationTakesPlaceOnce(@ForAll @Size(max = 300) List<@IntRange(min = 1, max = 40) Integer> sequences) {
         ReplicatedMachine repeated = new ReplicatedMachine(new KeyValueStore(), 1);
-        repeated.apply(1, new Command.OpenSession(5, 0));
+        repeated.apply(1, new Command.OpenSession(5, 0, Command.OpenSession.NONE));
         List<Integer> seen = new ArrayList<>();
         StringBuilder expected = new StringBuilder();
         for (int sequence : sequences) {
@@ -172,7 +172,7 @@ class ReplicatedMachineTest {
         }
         ReplicatedState state = original.snapshot();
         ReplicatedMachine restored = new ReplicatedMachine(new KeyValueStore(), 2, 3);
-        restored.apply(1, new Command.OpenSession(7, 1));
+        restored.apply(1, new Command.OpenSession(7, 1, Command.OpenSession.NONE));
         restored.restore(state);
         assertThat(restored.stateHash()).isEqualTo(original.stateHash()).isEqualTo(state.hash());
         assertThat(restored.snapshot().sizeBytes()).isEqualTo(state.sizeBytes());
@@ -189,7 +189,7 @@ class ReplicatedMachineTest {
 
     @Test
     void theHashOfTheStateDependsOnValuesAndOnSessions() {
-        machine.apply(1, new Command.OpenSession(5, 0));
+        machine.apply(1, new Command.OpenSession(5, 0, Command.OpenSession.NONE));
         long opened = machine.stateHash();
         machine.apply(2, new Command.Execute(5, 1, 1, 1, new KeyValueOperation.Get("key")));
         long answered = machine.stateHash();

@@ -47,7 +47,7 @@ class SharedExecutionTest {
     @Test
     void anEntryIsExecutedOnceForAllReplicas() {
         List<ReplicatedMachine> replicas = replicas(5);
-        replicas.forEach(replica -> replica.apply(1, new Command.OpenSession(7, 0)));
+        replicas.forEach(replica -> replica.apply(1, new Command.OpenSession(7, 0, Command.OpenSession.NONE)));
         replicas.forEach(replica -> replica.apply(2, put(1, "a")));
 
         assertThat(store.executed).isEqualTo(1);
@@ -56,7 +56,7 @@ class SharedExecutionTest {
     @Test
     void aReplicaWhoseLogDiffersGoesOnAlone() {
         List<ReplicatedMachine> replicas = replicas(2);
-        replicas.forEach(replica -> replica.apply(1, new Command.OpenSession(7, 0)));
+        replicas.forEach(replica -> replica.apply(1, new Command.OpenSession(7, 0, Command.OpenSession.NONE)));
 
         replicas.get(0).apply(2, put(1, "a"));
         replicas.get(1).apply(2, put(1, "b"));
@@ -75,7 +75,7 @@ class SharedExecutionTest {
         return switch (random.nextInt(60)) {
             case 0 -> {
                 sessions[client] = before + 1L;
-                yield new Command.OpenSession(client, random.nextInt(3));
+                yield new Command.OpenSession(client, random.nextInt(3), Command.OpenSession.NONE);
             }
             case 1 -> new Command.Tick();
             case 2 -> Command.NoOp.INSTANCE;

@@ -56,7 +56,8 @@ public record CostModel(
             Duration.ZERO,
             Duration.ZERO,
             Duration.ZERO,
-            Duration.ZERO);
+            Duration.ZERO,
+            null);
 
     private static final Duration NANOSECOND = Duration.ofNanos(1);
 
@@ -83,36 +84,6 @@ public record CostModel(
                 requireCost("handle." + kind, cost);
             });
         }
-    }
-
-    /** Creates a model without per-kind handling costs. */
-    public CostModel(
-            Duration receiveMessage,
-            double receiveByteNanos,
-            Duration sendMessage,
-            double sendByteNanos,
-            Duration timeout,
-            Duration apply,
-            Duration snapshotKib,
-            Duration digest,
-            Duration makeMac,
-            Duration checkMac,
-            Duration sign,
-            Duration checkSignature) {
-        this(
-                receiveMessage,
-                receiveByteNanos,
-                sendMessage,
-                sendByteNanos,
-                timeout,
-                apply,
-                snapshotKib,
-                digest,
-                makeMac,
-                checkMac,
-                sign,
-                checkSignature,
-                null);
     }
 
     /** Returns the CPU time of one unit of work. */

@@ -5,7 +5,6 @@ import dev.lockstep.random.Draws;
 import dev.lockstep.random.Mix;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,15 +35,6 @@ public final class Placement {
 
     /** Computed on first use, because most callers need only the counts. */
     private volatile @Nullable Tables tables;
-
-    /**
-     * Creates a placement.
-     *
-     * @throws IllegalArgumentException if a group has more replicas than there are machines
-     */
-    public Placement(int machines, int replicas, int groupSize, int regions) {
-        this(machines, replicas, groupSize, regions, Collections.emptySortedMap());
-    }
 
     /**
      * Creates a placement with pinned positions.

@@ -22,16 +22,6 @@ public record GarbageUse(
         @Nullable Long concurrentCycles,
         @Nullable Long pauses) {
 
-    /** Creates statistics without separate counts of concurrent cycles and pauses. */
-    public GarbageUse(
-            Source source,
-            @Nullable Long collections,
-            @Nullable Long pausedNanos,
-            @Nullable Long longestPauseNanos,
-            @Nullable Long heapAfterBytes) {
-        this(source, collections, pausedNanos, longestPauseNanos, heapAfterBytes, null, null);
-    }
-
     /** The source of the statistics. */
     public enum Source {
         /** JDK Flight Recorder events, one per collection and one per pause. */

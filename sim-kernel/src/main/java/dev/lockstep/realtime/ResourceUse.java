@@ -37,25 +37,6 @@ public record ResourceUse(
         replicas = List.copyOf(replicas);
     }
 
-    /** Creates a result without network and operating system statistics. */
-    public ResourceUse(
-            long measuredNanos,
-            @Nullable Long processCpuNanos,
-            List<NodeUse> replicas,
-            @Nullable ThreadUse clients,
-            ThreadUse conductor,
-            GarbageUse garbage) {
-        this(
-                measuredNanos,
-                processCpuNanos,
-                replicas,
-                clients,
-                conductor,
-                garbage,
-                ThreadUse.UNKNOWN,
-                SystemUse.UNKNOWN);
-    }
-
     /**
      * Returns the time for which threads waited for cores that other processes were using, or null if it is unknown or
      * negligible. Threads also wait for each other, so the estimate is the minimum of their wait time and the CPU time

@@ -32,7 +32,8 @@ final class Chatter extends Probe {
             Duration.ZERO,
             Duration.ZERO,
             Duration.ofNanos(SIGN_NANOS),
-            Duration.ZERO);
+            Duration.ZERO,
+            null);
 
     static final DiskModel DISK = new DiskModel(Distribution.constant(FSYNC_NANOS), 0);
 

@@ -14,6 +14,7 @@ import dev.lockstep.protocol.Placement;
 import dev.lockstep.random.Distribution;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DeparturesTest {
 
     private static final CostModel COSTS =
-            new CostModel(ZERO, 0, Duration.ofNanos(100), 0, ZERO, ZERO, ZERO, ZERO, ZERO, ZERO, ZERO, ZERO);
+            new CostModel(ZERO, 0, Duration.ofNanos(100), 0, ZERO, ZERO, ZERO, ZERO, ZERO, ZERO, ZERO, ZERO, null);
 
     private static final int RECEIVER = 2;
 
@@ -105,7 +106,7 @@ class DeparturesTest {
 
     @Test
     void aCallbackKeepsItsSharedCoreUntilItsEnd() {
-        simulation.hooks().shareMachines(new Placement(1, 3, 1, 1), 1);
+        simulation.hooks().shareMachines(new Placement(1, 3, 1, 1, Collections.emptySortedMap()), 1);
         submit(1, 50, "ss");
         assertThat(departuresOf("ssw")).containsExactly(100L, 200L, 1_300L, 1_400L);
     }

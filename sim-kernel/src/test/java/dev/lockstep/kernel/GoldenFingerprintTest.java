@@ -35,7 +35,8 @@ class GoldenFingerprintTest {
             Duration.ZERO,
             Duration.ZERO,
             Duration.ZERO,
-            Duration.ZERO);
+            Duration.ZERO,
+            null);
     private static final Distribution DELAY = Distribution.logNormalOfPercentiles(50_000, 90_000);
 
     /** Forwards strings at random, stores them on disk, and occasionally creates new ones. */

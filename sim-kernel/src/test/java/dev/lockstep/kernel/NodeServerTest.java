@@ -32,7 +32,8 @@ class NodeServerTest {
             Duration.ZERO,
             Duration.ZERO,
             Duration.ofNanos(1000),
-            Duration.ZERO);
+            Duration.ZERO,
+            null);
 
     private final Recorder recorder = new Recorder();
     private final Simulation simulation = Simulation.builder()

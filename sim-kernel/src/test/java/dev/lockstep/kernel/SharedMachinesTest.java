@@ -15,6 +15,7 @@ import dev.lockstep.protocol.Placement;
 import dev.lockstep.random.Distribution;
 import dev.lockstep.random.Mix;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.IntToLongFunction;
 import java.util.function.LongFunction;
@@ -260,7 +261,7 @@ class SharedMachinesTest {
     }
 
     private void machine(int replicas, int cores, int fsyncNanos, int byteNanos) {
-        simulation.hooks().shareMachines(new Placement(1, replicas, 1, 1), cores);
+        simulation.hooks().shareMachines(new Placement(1, replicas, 1, 1, Collections.emptySortedMap()), cores);
         DiskModel disk = new DiskModel(Distribution.constant(fsyncNanos), byteNanos);
         for (int i = 0; i < replicas; i++) {
             simulation.addNode(context -> new Worker(), CostModel.FREE, disk);

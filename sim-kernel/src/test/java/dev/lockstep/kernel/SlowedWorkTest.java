@@ -14,6 +14,7 @@ import dev.lockstep.node.Timer;
 import dev.lockstep.protocol.Placement;
 import dev.lockstep.random.Distribution;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.function.LongUnaryOperator;
@@ -153,7 +154,7 @@ class SlowedWorkTest {
         Worker worker = new Worker();
         Simulation simulation = Simulation.builder().build();
         if (isShared) {
-            simulation.hooks().shareMachines(new Placement(1, 1, 1, 1), 1);
+            simulation.hooks().shareMachines(new Placement(1, 1, 1, 1, Collections.emptySortedMap()), 1);
         }
         simulation.addNode(context -> worker, CostModel.FREE, DISK);
         simulation.expectDiskHang(0);
@@ -186,7 +187,7 @@ class SlowedWorkTest {
         List<Worker> workers = List.of(new Worker(), new Worker(), new Worker());
         Simulation simulation = Simulation.builder().build();
         if (isShared) {
-            simulation.hooks().shareMachines(new Placement(1, 3, 1, 1), 2);
+            simulation.hooks().shareMachines(new Placement(1, 3, 1, 1, Collections.emptySortedMap()), 2);
         }
         workers.forEach(worker -> simulation.addNode(context -> worker, CostModel.FREE, DISK));
         IntStream.range(0, random.nextInt(4)).forEach(simulation::expectDiskHang);

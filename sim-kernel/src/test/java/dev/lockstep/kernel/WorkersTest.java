@@ -14,6 +14,7 @@ import dev.lockstep.node.Timer;
 import dev.lockstep.protocol.Placement;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,7 +35,8 @@ class WorkersTest {
             ZERO,
             ZERO,
             ZERO,
-            ZERO);
+            ZERO,
+            null);
 
     private record Job(Route route, int sizeBytes) implements Message {}
 
@@ -120,7 +122,7 @@ class WorkersTest {
     @ParameterizedTest
     @CsvSource({"1, 1040", "2, 520"})
     void theMainThreadCompetesWithItsWorkersForCores(int cores, long arrivalNanos) {
-        simulation.hooks().shareMachines(new Placement(1, 1, 1, 1), cores);
+        simulation.hooks().shareMachines(new Placement(1, 1, 1, 1, Collections.emptySortedMap()), cores);
         submit(0, Route.MAIN, 0);
         submit(500, Route.MAIN, 0);
         simulation.run();

@@ -3,6 +3,7 @@ package dev.lockstep.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import java.util.Collections;
 import java.util.IntSummaryStatistics;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -23,7 +24,7 @@ class PlacementTest {
     }
 
     private static void check(int machines, int size, int regions) {
-        Placement placement = new Placement(machines, GROUPS * size, size, regions);
+        Placement placement = new Placement(machines, GROUPS * size, size, regions, Collections.emptySortedMap());
         String which = machines + " machines, groups of " + size + ", " + regions + " regions";
         for (int group = 0; group < GROUPS; group++) {
             int[] used = machinesOf(placement, group, size).toArray();
@@ -45,7 +46,7 @@ class PlacementTest {
 
     @Test
     void aMachineSharesGroupsWithNearlyAllOthers() {
-        Placement placement = new Placement(100, 30_000, 3, 1);
+        Placement placement = new Placement(100, 30_000, 3, 1, Collections.emptySortedMap());
 
         for (int machine = 0; machine < 100; machine++) {
             long peers = placement.replicasOn(machine).stream()
@@ -60,7 +61,7 @@ class PlacementTest {
     @Test
     void aGroupThatIsLargerThanTheMachinesIsRejected() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> new Placement(2, 6, 3, 1))
+                .isThrownBy(() -> new Placement(2, 6, 3, 1, Collections.emptySortedMap()))
                 .withMessageStartingWith("machines.count=2 must be at least 3");
     }
 

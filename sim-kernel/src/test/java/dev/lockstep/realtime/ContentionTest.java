@@ -24,7 +24,7 @@ class ContentionTest {
     void onlyWhoWaitedForOthersWasKeptWaiting(Long waited, Long others, Double expected) {
         SystemUse system =
                 new SystemUse(0L, 0L, waited == null ? null : waited * SECOND, others == null ? null : others * SECOND);
-        GarbageUse garbage = new GarbageUse(GarbageUse.Source.PLATFORM_BEANS, 0L, 0L, null, null);
+        GarbageUse garbage = new GarbageUse(GarbageUse.Source.PLATFORM_BEANS, 0L, 0L, null, null, null, null);
         ResourceUse use = new ResourceUse(
                 10 * SECOND,
                 2 * SECOND,

@@ -1,7 +1,6 @@
 package dev.lockstep.sweep;
 
 import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.Maps;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.node.Internal;
 import java.util.Map;
@@ -26,16 +25,6 @@ public record CellResult(
         Map<String, Estimate> measures,
         long undecided,
         @Internal Map<String, Long> coverage) {
-
-    /** Creates a result whose runs have only these metrics. */
-    public CellResult(Cell cell, long runs, long violations, Map<String, Estimate> measures, long undecided) {
-        this(cell, runs, violations, measures, undecided, Maps.transformValues(measures, Estimate::runs));
-    }
-
-    /** Creates a result with no undecided runs. */
-    public CellResult(Cell cell, long runs, long violations, Map<String, Estimate> measures) {
-        this(cell, runs, violations, measures, 0);
-    }
 
     @Internal
     public CellResult {

@@ -51,12 +51,10 @@ final class ModelGuidedSearch {
         this.points = DesignPoints.sobol(seed, space.dimensions());
     }
 
-    /** Probes and proposes steps until the probes stop gaining or the search is stopped. */
-    void run(TuningSearch search) {
-        run(search, () -> false);
-    }
-
-    /** Also ends when the time for probes is up, and then proposes the best one so far. */
+    /**
+     * Probes and proposes steps until the probes stop gaining or the search is stopped. Also ends when the time for probes is up,
+     * and then proposes the best one so far.
+     */
     void run(TuningSearch search, BooleanSupplier isTimeUp) {
         selection.observe(Setting.START, search.start());
         selection.observe(search.setting(), search.best());

@@ -282,7 +282,8 @@ public final class Tuner {
                 List.of(),
                 null,
                 ending,
-                evaluator.failures());
+                evaluator.failures(),
+                evaluator.failures().isEmpty());
     }
 
     private static @Nullable Estimate value(Evaluation evaluation) {

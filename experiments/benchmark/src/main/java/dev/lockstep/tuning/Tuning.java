@@ -48,34 +48,6 @@ public record Tuning(
         failures = List.copyOf(failures);
     }
 
-    /** Creates a result in which every failure counts. */
-    public Tuning(
-            TuningPlan plan,
-            @Nullable Estimate start,
-            List<String> startCrossed,
-            List<Step> steps,
-            Setting setting,
-            @Nullable Estimate found,
-            @Nullable Estimate gain,
-            List<String> crossed,
-            @Nullable Verification verification,
-            Ending ending,
-            List<Capsule> failures) {
-        this(
-                plan,
-                start,
-                startCrossed,
-                steps,
-                setting,
-                found,
-                gain,
-                crossed,
-                verification,
-                ending,
-                failures,
-                failures.isEmpty());
-    }
-
     /** The reason why a search ended. */
     public enum Ending {
         /** The search converged: no parameter yields a further gain. */

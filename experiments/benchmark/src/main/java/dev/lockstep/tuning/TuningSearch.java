@@ -72,11 +72,6 @@ final class TuningSearch {
         evaluations.put(0, start);
     }
 
-    /** Runs the coordinate search alone. */
-    void run() {
-        run(search -> {});
-    }
-
     /** Runs the search, after a first phase that may {@link #propose} settings. */
     void run(Consumer<TuningSearch> firstPhase) {
         if (!known.changes().isEmpty() && !isOver.getAsBoolean() && seen.add(known)) {

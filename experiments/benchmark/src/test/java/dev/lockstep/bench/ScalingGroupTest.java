@@ -3,7 +3,10 @@ package dev.lockstep.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import com.google.common.collect.Maps;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.node.RuntimeRevision;
+import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.CellResult;
 import dev.lockstep.sweep.Estimate;
@@ -52,16 +55,29 @@ class ScalingGroupTest {
                     throughputs.get(
                             nodes.indexOf(plan.cells().get(index).scenario().nodes()))));
         }
-        return ScalingGroup.of(suite, new SweepResult(plan, nodes.size(), results, 0, List.of(), "", 0));
+        return ScalingGroup.of(
+                suite,
+                new SweepResult(
+                        plan,
+                        nodes.size(),
+                        results,
+                        0,
+                        List.of(),
+                        "",
+                        0,
+                        0,
+                        List.of(),
+                        0,
+                        new CheckSummary(new CheckSummary.Counts(nodes.size(), 0, 0, 0), List.of()),
+                        RuntimeRevision.LATEST));
     }
 
     private static CellResult result(Cell cell, double throughput) {
         return throughput == 0
-                ? new CellResult(cell, 0, 0, Map.of())
-                : new CellResult(
+                ? passed(cell, 0, Map.of())
+                : passed(
                         cell,
                         1,
-                        0,
                         Map.of(
                                 "operationsPerSecond", single(throughput),
                                 "operationsSucceeded", single(100),
@@ -70,5 +86,9 @@ class ScalingGroupTest {
 
     private static Estimate single(double value) {
         return new Estimate(1, value, null, null);
+    }
+
+    private static CellResult passed(Cell cell, long runs, Map<String, Estimate> measures) {
+        return new CellResult(cell, runs, 0, measures, 0, Maps.transformValues(measures, Estimate::runs));
     }
 }

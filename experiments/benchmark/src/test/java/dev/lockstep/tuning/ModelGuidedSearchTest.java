@@ -27,7 +27,8 @@ class ModelGuidedSearchTest {
         Evaluation start = Objects.requireNonNull(evaluator.evaluate(Setting.START, seeds));
         TuningSearch search = new TuningSearch(
                 PARAMETERS, seeds, evaluator, new Acceptance(goal, 0.05), start, Setting.START, isOver);
-        search.run(new ModelGuidedSearch(new SearchSpace(PARAMETERS), goal, 0.05, seeds, evaluator, 3)::run);
+        ModelGuidedSearch probes = new ModelGuidedSearch(new SearchSpace(PARAMETERS), goal, 0.05, seeds, evaluator, 3);
+        search.run(started -> probes.run(started, () -> false));
         return search;
     }
 
@@ -61,7 +62,7 @@ class ModelGuidedSearchTest {
         Evaluation start = Objects.requireNonNull(evaluator.evaluate(Setting.START, SEEDS));
         TuningSearch search =
                 new TuningSearch(PARAMETERS, SEEDS, evaluator, new Acceptance(MORE, 0.05), start, known, () -> false);
-        search.run();
+        search.run(started -> {});
         assertThat(search.setting().assignments()).containsExactly("a=64");
     }
 

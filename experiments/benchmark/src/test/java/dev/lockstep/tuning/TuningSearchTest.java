@@ -28,7 +28,7 @@ class TuningSearchTest {
         assertThat(start).isNotNull();
         TuningSearch search = new TuningSearch(
                 parameters, seeds, evaluator, new Acceptance(goal, 0.05), start, Setting.START, isOver);
-        search.run();
+        search.run(started -> {});
         return search;
     }
 

@@ -2,6 +2,7 @@ package dev.lockstep.property;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.cluster.TestDirectory;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.Faults;
 import dev.lockstep.network.LinkOrdering;
@@ -191,7 +192,7 @@ class ExploredSpaceTest {
     }
 
     private RunningProperty property(String name) {
-        return new RunningProperty(name, method(name), 0);
+        return new RunningProperty(new TestDirectory(name, method(name).toString()), method(name), 0);
     }
 
     private static Simulated annotation(String name) {

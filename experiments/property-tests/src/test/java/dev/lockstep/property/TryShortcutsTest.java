@@ -8,11 +8,13 @@ import com.google.common.util.concurrent.Futures;
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.cluster.TestCluster;
+import dev.lockstep.cluster.TestDirectory;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
+import java.lang.reflect.Method;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
@@ -273,7 +275,8 @@ class TryShortcutsTest {
     }
 
     private static RunningProperty property() throws NoSuchMethodException {
-        return new RunningProperty("holds", Plain.class.getDeclaredMethod("holds", Scenario.class), 0);
+        Method holds = Plain.class.getDeclaredMethod("holds", Scenario.class);
+        return new RunningProperty(new TestDirectory("holds", holds.toString()), holds, 0);
     }
 
     @ParameterizedTest

@@ -74,15 +74,6 @@ public record SharedProcess(
             @Nullable Double clientWeight) {
 
         /**
-         * Creates a collector for which all callbacks allocate the same.
-         *
-         * @throws IllegalArgumentException if {@code everyCallbacks} is less than 1
-         */
-        public Collector(long everyCallbacks, DurationDistribution lasts) {
-            this(everyCallbacks, lasts, null);
-        }
-
-        /**
          * Validates the fields.
          *
          * @throws IllegalArgumentException if {@code everyCallbacks} is less than 1, or the weight is negative

@@ -33,51 +33,6 @@ public record Hunt(
         CheckSummary checks,
         CoverageSummary coverage) {
 
-    /** Creates a result without coverage. */
-    public Hunt(
-            long runs,
-            long events,
-            long states,
-            double wallSeconds,
-            double cpuSeconds,
-            boolean isInterrupted,
-            List<Finding> findings,
-            @Nullable Scope scope,
-            CheckSummary checks) {
-        this(
-                runs,
-                events,
-                states,
-                wallSeconds,
-                cpuSeconds,
-                isInterrupted,
-                findings,
-                scope,
-                checks,
-                CoverageSummary.EMPTY);
-    }
-
-    /** Creates a result without a scope, coverage or recorded check outcomes. */
-    public Hunt(
-            long runs,
-            long events,
-            long states,
-            double wallSeconds,
-            double cpuSeconds,
-            boolean isInterrupted,
-            List<Finding> findings) {
-        this(
-                runs,
-                events,
-                states,
-                wallSeconds,
-                cpuSeconds,
-                isInterrupted,
-                findings,
-                null,
-                unrecorded(runs, findings.stream().mapToLong(Finding::times).sum()));
-    }
-
     public Hunt {
         findings = List.copyOf(findings);
     }

@@ -1,5 +1,7 @@
 package dev.lockstep.explore;
 
+import dev.lockstep.coverage.CoverageSummary;
+import dev.lockstep.scenario.CheckSummary;
 import java.util.List;
 import java.util.Set;
 
@@ -13,7 +15,8 @@ import java.util.Set;
 public record Trail(Hunt hunt, Set<Long> states, List<Integer> mergedRuns) {
 
     /** The progress of an exploration that has not started. */
-    public static final Trail NONE = new Trail(new Hunt(0, 0, 0, 0, 0, false, List.of()), Set.of());
+    public static final Trail NONE = new Trail(
+            new Hunt(0, 0, 0, 0, 0, false, List.of(), null, CheckSummary.EMPTY, CoverageSummary.EMPTY), Set.of());
 
     /** Creates the progress of an exploration that was not merged from shards. */
     public Trail(Hunt hunt, Set<Long> states) {

@@ -51,7 +51,7 @@ class VariantsTest {
     void aVariantMayNotShrinkIntoAnother() {
         add("elected", "truncated", "synced");
         add("elected", "synced");
-        Hunt hunt = new Hunt(2, 0, 0, 0, 0, false, variants.findings()).withCoverage(COVERAGE);
+        Hunt hunt = new Hunt(2, 0, 0, 0, 0, false, variants.findings(), null, Hunt.unrecorded(2, 2), COVERAGE);
 
         assertThat(hunt.findings())
                 .extracting(finding ->

@@ -99,7 +99,7 @@ class RunPageTest {
 
     @Test
     void anExperimentOpensWithTheVerdictOnAllItsRuns() {
-        RunLog oneFailed = RunLog.of(CheckSummary.ofCounts(3, 1, 0));
+        RunLog oneFailed = RunLog.of(new CheckSummary(new CheckSummary.Counts(2, 1, 0, 0), List.of()));
 
         assertThat(Stream.of(
                         ExperimentReport.outcome(STALLED, null, oneFailed),

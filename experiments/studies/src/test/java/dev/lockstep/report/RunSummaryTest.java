@@ -104,7 +104,10 @@ class RunSummaryTest {
         Scenario scenario = Scenario.fromYaml("{protocol: echo, duration: 2s, options: {breakAfter: 5}}");
         RunSummary failed = new RunSummary(scenario, Runner.run(scenario, 1), RunDetails.NONE);
 
-        assertThat(ExperimentReport.outcome(scenario, failed, RunLog.of(CheckSummary.ofCounts(2, 0, 0)))
+        assertThat(ExperimentReport.outcome(
+                                scenario,
+                                failed,
+                                RunLog.of(new CheckSummary(new CheckSummary.Counts(2, 0, 0, 0), List.of())))
                         .status())
                 .isEqualTo(Outcome.Status.FAILED);
     }

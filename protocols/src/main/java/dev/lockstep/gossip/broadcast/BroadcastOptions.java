@@ -91,30 +91,6 @@ public record BroadcastOptions(
         requirePositive("retryTimeout", retryTimeout);
     }
 
-    /** Creates options for a HyParView overlay. */
-    public BroadcastOptions(
-            Dissemination dissemination,
-            int fanOut,
-            Views views,
-            Duration keepAlive,
-            int patience,
-            Duration graftTimeout,
-            Duration joinWindow,
-            Duration retryTimeout) {
-        this(
-                dissemination,
-                fanOut,
-                views,
-                keepAlive,
-                patience,
-                graftTimeout,
-                joinWindow,
-                retryTimeout,
-                null,
-                null,
-                AutomaticFields.NONE);
-    }
-
     /**
      * An announcement can overtake a message by the tree's longest path, up to the root and down again. That is a round trip for
      * each of about log2(n) levels. A shorter timeout grafts links to an intact tree, which then never settles.

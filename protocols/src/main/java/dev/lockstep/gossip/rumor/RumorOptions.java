@@ -105,38 +105,6 @@ public record RumorOptions(
         requirePositive("retryTimeout", retryTimeout);
     }
 
-    /** Creates options without extra parameters. */
-    public RumorOptions(
-            Exchange exchange,
-            Response response,
-            Removal removal,
-            int k,
-            int fanOut,
-            int connectionLimit,
-            int hunting,
-            Timing timing,
-            Duration period,
-            double jitter,
-            Peers peers,
-            Seeding seeding,
-            Duration retryTimeout) {
-        this(
-                exchange,
-                response,
-                removal,
-                k,
-                fanOut,
-                connectionLimit,
-                hunting,
-                timing,
-                period,
-                jitter,
-                peers,
-                seeding,
-                retryTimeout,
-                null);
-    }
-
     /** Returns a copy that uses the given variant of the algorithm. */
     public RumorOptions withVariation(Exchange newExchange, Response newResponse, Removal newRemoval, int newK) {
         return new RumorOptions(

@@ -34,7 +34,7 @@ public record SwimExtensions(
 
     /** All extensions disabled. The limits are the LAN defaults of memberlist and Serf. */
     public static final SwimExtensions NONE = new SwimExtensions(
-            0, Duration.ZERO, Duration.ofSeconds(10), false, false, new UserEvents(false, 512, 512, 1400));
+            0, Duration.ZERO, Duration.ofSeconds(10), false, false, new UserEvents(false, 512, 512, 1400), 0);
 
     private static final int MAX_RETRANSMIT_MULTIPLIER = 1_000_000;
     private static final int UNSCALED_MEMBERS = 32;
@@ -53,17 +53,6 @@ public record SwimExtensions(
         requireNotNegative("pushPullInterval", pushPullInterval);
         requirePositive("pushPullTimeout", pushPullTimeout);
         requireAtLeast("memberBytes", memberBytes, 0);
-    }
-
-    /** Creates extensions under which a state sync has only the size of the changes to the initial membership. */
-    public SwimExtensions(
-            int retransmitMultiplier,
-            Duration pushPullInterval,
-            Duration pushPullTimeout,
-            boolean tcpFallback,
-            boolean memberlistAwareness,
-            UserEvents userEvents) {
-        this(retransmitMultiplier, pushPullInterval, pushPullTimeout, tcpFallback, memberlistAwareness, userEvents, 0);
     }
 
     /** Returns the retransmit limit in a group of this size. Applies only if the multiplier is positive. */

@@ -98,10 +98,6 @@ sealed interface SwimMessage extends Message {
      */
     record Sync(boolean asks, News news, int impliedBytes) implements SwimMessage {
 
-        Sync(boolean asks, News news) {
-            this(asks, news, 0);
-        }
-
         @Override
         public int sizeBytes() {
             return HEADER_BYTES + news.wireBytes() + impliedBytes;

@@ -11,6 +11,7 @@ import dev.lockstep.gossip.antientropy.AntiEntropyOptions.Direction;
 import dev.lockstep.gossip.antientropy.AntiEntropyOptions.Seeding;
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.host.NodeLifecycle;
+import dev.lockstep.node.AutomaticFields;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.protocol.ClientEvent.Abandoned;
 import dev.lockstep.protocol.Cluster;
@@ -91,6 +92,9 @@ class AntiEntropyProtocolTest {
                 treeDepth,
                 Certificates.FOR_EVER,
                 Duration.ofSeconds(1),
-                Seeding.EMPTY);
+                Seeding.EMPTY,
+                AntiEntropyOptions.Persistence.PERIODIC,
+                null,
+                AutomaticFields.NONE);
     }
 }

@@ -7,6 +7,7 @@ import dev.lockstep.gossip.antientropy.AntiEntropyMessage.Answer;
 import dev.lockstep.gossip.antientropy.AntiEntropyMessage.Ask;
 import dev.lockstep.gossip.antientropy.AntiEntropyOptions.Direction;
 import dev.lockstep.gossip.antientropy.AntiEntropyOptions.Seeding;
+import dev.lockstep.node.AutomaticFields;
 import dev.lockstep.node.Message;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.KeyValueOperation;
@@ -270,7 +271,10 @@ class ExchangeTest {
                 treeDepth,
                 certificates,
                 Duration.ofSeconds(5),
-                Seeding.EMPTY);
+                Seeding.EMPTY,
+                AntiEntropyOptions.Persistence.PERIODIC,
+                null,
+                AutomaticFields.NONE);
     }
 
     /** Gives replica 0 a response in its own exchange with a peer, which it must continue. */

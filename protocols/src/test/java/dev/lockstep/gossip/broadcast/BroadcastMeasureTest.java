@@ -3,6 +3,7 @@ package dev.lockstep.gossip.broadcast;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.host.NodeLifecycle;
+import dev.lockstep.node.AutomaticFields;
 import dev.lockstep.protocol.Cluster;
 import java.time.Duration;
 import java.util.Map;
@@ -54,7 +55,10 @@ class BroadcastMeasureTest {
                 base.patience(),
                 base.graftTimeout(),
                 base.joinWindow(),
-                retryTimeout);
+                retryTimeout,
+                null,
+                null,
+                AutomaticFields.NONE);
         BroadcastMeasure measure = new BroadcastMeasure(
                 new Cluster(3, 0),
                 options.generationNanos(new Cluster(3, 0)),

@@ -18,6 +18,7 @@ import dev.lockstep.gossip.broadcast.BroadcastMessage.Prune;
 import dev.lockstep.gossip.broadcast.BroadcastMessage.Shuffle;
 import dev.lockstep.gossip.broadcast.BroadcastMessage.ShuffleAnswer;
 import dev.lockstep.gossip.broadcast.BroadcastOptions.Dissemination;
+import dev.lockstep.node.AutomaticFields;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.testing.Effect;
 import dev.lockstep.testing.RecordingContext;
@@ -259,7 +260,10 @@ class BroadcastNodeTest {
                         3,
                         Duration.ofSeconds(1),
                         Duration.ZERO,
-                        Duration.ofSeconds(1)))
+                        Duration.ofSeconds(1),
+                        null,
+                        null,
+                        AutomaticFields.NONE))
                 .hasMessage("keepAlive=PT0S must be above zero");
     }
 

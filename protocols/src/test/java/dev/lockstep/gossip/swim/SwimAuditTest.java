@@ -42,7 +42,7 @@ class SwimAuditTest {
     @Test
     void anUpdateMustNotBeDroppedEarly() {
         Node node = start(OPTIONS.withExtensions(new SwimExtensions(
-                1, Duration.ZERO, Duration.ofSeconds(1), false, false, SwimExtensions.NONE.userEvents())));
+                1, Duration.ZERO, Duration.ofSeconds(1), false, false, SwimExtensions.NONE.userEvents(), 0)));
 
         assertThatThrownBy(() -> node.receive(context, 1, new Ping(1, 1, News.of(Update.of(2, Status.DEAD, 0, 1)))))
                 .hasMessageContaining("stays queued");
@@ -58,7 +58,7 @@ class SwimAuditTest {
         }
         node.timeout(context, SwimTimer.PROBE);
         node.receive(context, CLIENT, new Request(1, new MembershipChange.Join(0, 1)));
-        node.receive(context, 1, new Sync(false, News.NONE));
+        node.receive(context, 1, new Sync(false, News.NONE, 0));
 
         node.receive(context, 1, new PingRequest(2, 9, News.NONE));
 

@@ -31,7 +31,8 @@ class SwimExtensionsTest {
             Duration.ofSeconds(10),
             true,
             true,
-            new SwimExtensions.UserEvents(true, BUFFER, 512, 1400));
+            new SwimExtensions.UserEvents(true, BUFFER, 512, 1400),
+            0);
     private static final SwimOptions OPTIONS =
             SwimOptions.DEFAULTS.withGossip(Gossip.MEMBERLIST).withExtensions(SERF);
 
@@ -77,10 +78,10 @@ class SwimExtensionsTest {
 
     @Test
     void anEventFromAStateSyncIsDeliveredButNotGossiped() {
-        node.receive(context, 1, new Sync(true, events(7, 0)));
+        node.receive(context, 1, new Sync(true, events(7, 0), 0));
 
         assertThat(context.emitted(Delivered.class)).containsExactly(new Delivered(7, 0, Source.SYNC));
-        assertThat(context.sentTo(1)).containsExactly(new Sync(false, events(7, 0)));
+        assertThat(context.sentTo(1)).containsExactly(new Sync(false, events(7, 0), 0));
         assertThat(context.isSet(SwimTimer.GOSSIP)).isFalse();
     }
 
@@ -90,7 +91,7 @@ class SwimExtensionsTest {
                 new SwimExtensions(4, Duration.ZERO, SERF.pushPullTimeout(), true, true, SERF.userEvents(), 17);
         node = new SwimNode(OPTIONS.withExtensions(sized), new Cluster(2500, 1), SELF);
         node.start(context);
-        node.receive(context, 1, new Sync(true, News.NONE));
+        node.receive(context, 1, new Sync(true, News.NONE, 0));
 
         assertThat(context.sentTo(1)).singleElement().matches(sync -> sync.sizeBytes() == 13 + 2500 * 17);
     }

@@ -186,7 +186,7 @@ class SwimNodeTest {
     @Test
     void inAMergeTheDeadAreDoubted() {
         start(PLAIN);
-        node.receive(context, OTHER, new Sync(true, News.of(Update.of(5, Status.DEAD, 0, OTHER))));
+        node.receive(context, OTHER, new Sync(true, News.of(Update.of(5, Status.DEAD, 0, OTHER)), 0));
         assertThat(context.emitted(BeliefChanged.class))
                 .containsExactly(new BeliefChanged(5, Status.ALIVE, Status.SUSPECT, 0, false));
         assertThat(context.sentTo(OTHER)).singleElement().isInstanceOf(Sync.class);
@@ -198,8 +198,8 @@ class SwimNodeTest {
         assertThat(context.effects()).isEmpty();
         node.receive(context, CLIENT, new Request(0, new MembershipChange.Join(SELF, 1)));
         News me = News.of(Update.of(SELF, Status.ALIVE, 1, SELF));
-        assertThat(context.sentTo(1)).containsExactly(new Sync(true, me));
-        node.receive(context, 1, new Sync(false, News.of(Update.of(2, Status.DEAD, 0, 1))));
+        assertThat(context.sentTo(1)).containsExactly(new Sync(true, me, 0));
+        node.receive(context, 1, new Sync(false, News.of(Update.of(2, Status.DEAD, 0, 1)), 0));
         assertThat(context.emitted()).contains(new SwimEvent.Joined(1));
         assertThat(context.emitted(BeliefChanged.class)).hasSize(1);
         assertThat(context.sentTo(CLIENT)).containsExactly(new Finished(0));
@@ -265,7 +265,7 @@ class SwimNodeTest {
             }
         }
         node.receive(context, CLIENT, new Request(5, new MembershipChange.Join(SELF, 1)));
-        node.receive(context, 1, new Sync(false, News.NONE));
+        node.receive(context, 1, new Sync(false, News.NONE, 0));
         expire(SwimTimer.PROBE);
         expire(SwimTimer.PROBE);
         assertThat(context.emitted(ProbeFailed.class)).isEmpty();
@@ -282,7 +282,7 @@ class SwimNodeTest {
         }
         assertThat(context.isSet(SwimTimer.SUSPICION)).isFalse();
         node.receive(context, CLIENT, new Request(5, new MembershipChange.Join(SELF, 1)));
-        node.receive(context, 1, new Sync(false, News.NONE));
+        node.receive(context, 1, new Sync(false, News.NONE, 0));
         expire(SwimTimer.SUSPICION);
         assertThat(context.emitted(BeliefChanged.class))
                 .last()
@@ -296,7 +296,7 @@ class SwimNodeTest {
         for (int sender = 4; sender < OTHER; sender++) {
             View view = new View(sender, 10);
             view.put(OTHER, sender == 5 ? Status.DEAD : Status.SUSPECT, 0);
-            node.receive(context, sender, new Sync(false, view.toNews()));
+            node.receive(context, sender, new Sync(false, view.toNews(), 0));
             assertThat(context.remainingNanos(SwimTimer.SUSPICION)).isEqualTo(unconfirmedNanos);
         }
         hear(Update.of(OTHER, Status.SUSPECT, 0, 1));

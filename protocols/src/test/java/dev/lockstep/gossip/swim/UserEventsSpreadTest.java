@@ -80,7 +80,7 @@ class UserEventsSpreadTest {
     private static Invariant withEventAtFirstMember(Duration pushPullInterval) {
         SwimExtensions.UserEvents events = new SwimExtensions.UserEvents(true, BUFFER, 512, 1400);
         SwimOptions options = SwimOptions.DEFAULTS.withExtensions(
-                new SwimExtensions(0, pushPullInterval, Duration.ofSeconds(10), false, false, events));
+                new SwimExtensions(0, pushPullInterval, Duration.ofSeconds(10), false, false, events, 0));
         Invariant check =
                 UserEventsSpread.of(options, new Cluster(2, 1), new Synchrony(Duration.ZERO, Duration.ofMillis(10)));
         check.observe(0, 0, new SwimEvent.Joined(0));

@@ -18,7 +18,7 @@ class BackoffTest {
         RecordingContext context = new RecordingContext(3);
         Backoff backoff = new Backoff(RaftOptions.DEFAULTS
                 .withClients(ofMillis(200), ofMillis(50), Duration.ZERO)
-                .withRequests(new RequestOptions(false, List.of(), Duration.ZERO, 0, ofSeconds(1), false)));
+                .withRequests(new RequestOptions(false, List.of(), Duration.ZERO, 0, ofSeconds(1), false, false)));
         for (long ceilingMillis : new long[] {400, 800, 1000, 1000}) {
             context.advance(ofSeconds(1));
             backoff.onRetry(context);

@@ -374,7 +374,7 @@ class RaftClientTest {
     }
 
     private ClientRequest openRequest() {
-        return new ClientRequest(new Command.OpenSession(SELF, nonce));
+        return new ClientRequest(new Command.OpenSession(SELF, nonce, Command.OpenSession.NONE));
     }
 
     private static ClientRequest request(long sequence, long firstUnanswered, long operationId) {

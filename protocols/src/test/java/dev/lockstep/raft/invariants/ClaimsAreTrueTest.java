@@ -100,11 +100,14 @@ class ClaimsAreTrueTest {
     void aSessionIsReplacedOnlyByName() {
         openAndWait(0);
 
-        assertFails("its session is not valid", 0, apply(new Command.OpenSession(CLIENT, 8), Verdict.OPENED));
+        assertFails(
+                "its session is not valid",
+                0,
+                apply(new Command.OpenSession(CLIENT, 8, Command.OpenSession.NONE), Verdict.OPENED));
     }
 
     private void openAndWait(int ticks) {
-        observe(0, apply(new Command.OpenSession(CLIENT, 7), Verdict.OPENED));
+        observe(0, apply(new Command.OpenSession(CLIENT, 7, Command.OpenSession.NONE), Verdict.OPENED));
         for (int i = 0; i < ticks; i++) {
             observe(0, apply(Command.Tick.INSTANCE, Verdict.NOTHING));
         }

@@ -27,7 +27,8 @@ public final class TypicalCosts {
             Duration.ofNanos(1_000),
             Duration.ofNanos(1_000),
             Duration.ofNanos(30_000),
-            Duration.ofNanos(90_000));
+            Duration.ofNanos(90_000),
+            null);
 
     private TypicalCosts() {}
 }

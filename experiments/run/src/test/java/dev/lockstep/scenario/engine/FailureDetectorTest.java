@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lockstep.groups.GroupIds;
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.kernel.Simulation;
+import dev.lockstep.network.ActiveRule;
 import dev.lockstep.network.LinkRule;
 import dev.lockstep.network.LinkSet;
 import dev.lockstep.network.ModeledNetwork;
@@ -66,10 +67,11 @@ class FailureDetectorTest {
     void aOneWayLinkBetweenTwoReplicasAffectsOnlyItsReceiver() {
         Rig rig = new Rig("{}");
         rig.runFor(ofSeconds(2));
-        LinkRule rule = new LinkRule.Block(LinkSet.oneWay(REPLICAS + 50, List.of(60), List.of(62)));
-        rig.network.add(rule);
+        ActiveRule rule =
+                new ActiveRule(new LinkRule.Block(LinkSet.oneWay(REPLICAS + 50, List.of(60), List.of(62))), null);
+        rig.network.activate(rule);
         rig.runFor(ofSeconds(10));
-        rig.network.remove(rule);
+        rig.network.deactivate(rule);
         rig.runFor(ofSeconds(10));
 
         assertThat(received)

@@ -15,6 +15,7 @@ import dev.lockstep.protocol.Placement;
 import dev.lockstep.random.Distribution;
 import dev.lockstep.scenario.Scenario;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -77,7 +78,7 @@ class ResourceLoadTest {
         long milliNanos = 1_000_000;
         ModeledNetwork network = new ModeledNetwork(SCENARIO.network(), SCENARIO.cluster(), 1);
         try (Simulation simulation = Simulation.builder().build()) {
-            simulation.hooks().shareMachines(new Placement(1, 1, 1, 1), 1);
+            simulation.hooks().shareMachines(new Placement(1, 1, 1, 1, Collections.emptySortedMap()), 1);
             DiskModel disk = new DiskModel(Distribution.constant((double) (fsyncMillis * milliNanos)), 0);
             simulation.addNode(context -> new Server(work), CostModel.FREE, disk);
             simulation.runUntil(0);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lockstep.realtime.ClockResolution;
 import dev.lockstep.realtime.GarbageUse;
 import dev.lockstep.realtime.ResourceUse;
+import dev.lockstep.realtime.SystemUse;
 import dev.lockstep.realtime.ThreadUse;
 import dev.lockstep.scenario.notes.RunNote;
 import dev.lockstep.scenario.notes.RunNote.Kind;
@@ -87,6 +88,8 @@ class TimingValidityTest {
                 List.of(new ResourceUse.NodeUse(0, 1, new ThreadUse(cpu * MILLION, 0L))),
                 null,
                 new ThreadUse(0L, 0L),
-                new GarbageUse(GarbageUse.Source.PLATFORM_BEANS, 1L, paused * MILLION, null, null));
+                new GarbageUse(GarbageUse.Source.PLATFORM_BEANS, 1L, paused * MILLION, null, null, null, null),
+                new ThreadUse(null, null),
+                SystemUse.UNKNOWN);
     }
 }

@@ -3,7 +3,9 @@ package dev.lockstep.study.sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Maps;
 import dev.lockstep.metric.Metrics;
+import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.page.Block;
 import dev.lockstep.page.Chart;
 import dev.lockstep.page.ChartAxis;
@@ -18,7 +20,9 @@ import dev.lockstep.page.Series;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.results.Outcome;
 import dev.lockstep.runlog.RunLog;
+import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.CellResult;
 import dev.lockstep.sweep.Design;
 import dev.lockstep.sweep.Estimate;
@@ -184,17 +188,32 @@ class CellChartsTest {
     private static List<Block> charts(Sweep grid, IntFunction<@Nullable Estimate> means) {
         SweepPlan plan = grid.plan();
         List<CellResult> cells = plan.cells().stream()
-                .map(cell -> new CellResult(
+                .map(cell -> passed(
                         cell,
                         2,
-                        0,
                         Optional.ofNullable(means.apply(cell.index()))
                                 .map(mean -> Map.of(METRIC.name(), mean))
                                 .orElse(Map.of())))
                 .toList();
-        SweepResult sweep = new SweepResult(plan, plan.runs(), cells, 0, List.of(), "", 0);
+        SweepResult sweep = new SweepResult(
+                plan,
+                plan.runs(),
+                cells,
+                0,
+                List.of(),
+                "",
+                0,
+                0,
+                List.of(),
+                0,
+                new CheckSummary(new CheckSummary.Counts(plan.runs(), 0, 0, 0), List.of()),
+                RuntimeRevision.LATEST);
         Outcome outcome = new Outcome("");
         new CellTable(sweep, List.of(METRIC), RunLog.of(sweep)).addTo(outcome, true);
         return TableCharts.of(outcome.tables().get(0));
+    }
+
+    private static CellResult passed(Cell cell, long runs, Map<String, Estimate> measures) {
+        return new CellResult(cell, runs, 0, measures, 0, Maps.transformValues(measures, Estimate::runs));
     }
 }
