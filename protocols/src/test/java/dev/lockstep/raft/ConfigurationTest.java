@@ -25,9 +25,9 @@ class ConfigurationTest {
         BitSet some = new BitSet();
         some.set(0, cluster.majority() - 1);
 
-        assertThat(elects(initial, some)).isFalse();
+        assertThat(initial.isQuorum(some)).isFalse();
         some.set(replicas - 1);
-        assertThat(elects(initial, some)).isTrue();
+        assertThat(initial.isQuorum(some)).isTrue();
         assertThat(initial.isVoter(replicas)).isFalse();
     }
 
@@ -41,7 +41,7 @@ class ConfigurationTest {
 
         boolean expected = isMajority(some, before) && isMajority(some, after);
         // even if both sets are the same
-        assertThat(elects(joint, BitSet.valueOf(new long[] {some}))).isEqualTo(expected);
+        assertThat(joint.isQuorum(BitSet.valueOf(new long[] {some}))).isEqualTo(expected);
     }
 
     @Property(seed = "1")
@@ -59,8 +59,8 @@ class ConfigurationTest {
     void learnersAndStrangersDoNotCount() {
         Configuration configuration = Configuration.of(servers(0, 1, 2), servers(2, 3));
 
-        assertThat(elects(configuration, servers(0, 3, 4))).isFalse();
-        assertThat(elects(configuration, servers(0, 2))).isTrue();
+        assertThat(configuration.isQuorum(servers(0, 3, 4))).isFalse();
+        assertThat(configuration.isQuorum(servers(0, 2))).isTrue();
         assertThat(configuration.isLearner(2)).isFalse();
         assertThat(configuration.isMember(3)).isTrue();
         assertThat(configuration.isMember(4)).isFalse();
@@ -137,9 +137,5 @@ class ConfigurationTest {
 
     private static boolean isMajority(int some, int of) {
         return 2 * Integer.bitCount(some & of) > Integer.bitCount(of);
-    }
-
-    private static boolean elects(Configuration configuration, BitSet servers) {
-        return Quorum.ELECTION.isMet(RaftOptions.DEFAULTS, configuration, servers);
     }
 }
