@@ -358,15 +358,16 @@ class BottleneckAnalysisTest {
 
     @Tag("full")
     @Test
-    void aTimeoutThatDelaysFailoverIsNoAdviceEvenIfItSavesMessages() {
+    void aTimeoutThatDelaysRecoveryIsNoAdviceEvenIfItSavesMessages() {
         Scenario scenario = ScenarioTree.parse(
-                        "{protocol: pbft, nodes: 4, duration: 9s, workload: {openLoop: {rate: 20}}, faults: [{crash: {node: leader, at: 2s}}]}")
+                        "{protocol: pbft, nodes: 4, duration: 9s, workload: {openLoop: {rate: 20}},"
+                                + " faults: [{dropMessages: {type: Reply, at: 2s, lasts: 400ms, every: 2s, times: 3}}]}")
                 .bind();
         BottleneckAnalysis analysis =
                 observe(scenario, Seeds.range(1, 2), Goal.parse("messages", false, MetricRegistry.common()), 1);
         analysis.prepare(1).run(analysis);
 
         assertThat(analysis.diagnosis().advice()).isEmpty();
-        assertThat(tried(analysis.diagnosis(), "retryTimeout").reason()).startsWith("lowers availability");
+        assertThat(tried(analysis.diagnosis(), "retryTimeout").reason()).startsWith("lowers success");
     }
 }

@@ -85,9 +85,9 @@ class ScorecardLoadTest {
     void aLightLoadMeasuresRecoveryAndGivesTheLeaderAValueToForge() {
         ScorecardPlan plan = plan("nodes=22 workload.openLoop.rate=5");
 
-        // the client's timeout and that of the view change
+        // the timeout of the view change
         assertThat(measure(plan, PBFT, 1, Disruption.LEADER_CRASH, Criterion.RECOVERY))
-                .isBetween(4.0, 4.4);
+                .isBetween(1.0, 1.1);
         assertThat(measure(plan, PBFT, 1, Disruption.BYZANTINE_LEADER, Criterion.FORGED_READS))
                 .isZero();
     }

@@ -17,8 +17,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The law of long runs: ten times the duration needs little more memory. {@code LongRunBenchmark} measures it on the heap. */
 class LongRunsTest {
 
-    /** The histograms of spread times are bounded, but still filling. Keeping the items would take 8 MB. */
-    private static final long ALLOWANCE_BYTES = 2_000_000;
+    /** The histograms of latencies and spread times are bounded, but still filling. Keeping the items would take 8 MB. */
+    private static final long ALLOWANCE_BYTES = 2_500_000;
 
     @Tag("ci")
     @ParameterizedTest
