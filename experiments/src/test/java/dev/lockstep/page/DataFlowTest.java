@@ -66,7 +66,7 @@ class DataFlowTest {
         Scenario scenario = Scenario.fromYaml(
                 "{protocol: raft, nodes: 5, clients: 1, duration: 4s, workload: {script: [{at: 3s, client: 0, kind: PUT, value: a}]}}");
         List<String> lines =
-                Recording.of(scenario, 1, null, 1_000, ProgressListener.NONE).dataFlow(120, ProgressListener.NONE);
+                Recording.of(scenario, 1, null, 1_000, ProgressListener.NONE).dataFlow(120);
         assertThat(lines).filteredOn(line -> line.contains("receives Vote[")).hasSizeGreaterThanOrEqualTo(2);
         assertThat(lines)
                 .filteredOn(line -> line.matches(".*receives Appended.*matchIndex=3.*"))
@@ -104,6 +104,6 @@ class DataFlowTest {
     }
 
     private static String explained(Ballast ballast, int seconds) {
-        return String.join("\n", ForgetfulLog.record(ballast, seconds).dataFlow(30, ProgressListener.NONE));
+        return String.join("\n", ForgetfulLog.record(ballast, seconds).dataFlow(30));
     }
 }

@@ -71,6 +71,9 @@ public final class Calibrator {
     private final Supplier<Machinery> machinery;
     private final Duration stageTime;
     private final Consumer<String> progress;
+    private ProgressListener position = ProgressListener.NONE;
+    private volatile long doneNanos;
+    private volatile long plannedNanos;
     private volatile boolean isStopped;
     private PayloadPlan payloads = PayloadPlan.NONE;
     private long succeeded;
@@ -95,6 +98,12 @@ public final class Calibrator {
         this.progress = progress;
     }
 
+    /** Reports the time on real threads so far, and its expected total, in nanoseconds. */
+    public Calibrator reportingTo(ProgressListener listener) {
+        position = listener;
+        return this;
+    }
+
     /** Cancels the calibration. May be called from any thread. */
     public void stop() {
         isStopped = true;
@@ -114,7 +123,10 @@ public final class Calibrator {
         DiskTrial disk = DiskTrial.in(directory, stageTime.dividedBy(4));
         CostModel rest = Authenticators.measured(base.costs(), stageTime.dividedBy(4));
         planPayloads();
+        long stagesNanos = (VALUE_SIZES.size() + CLIENTS.size()) * stageLength().toNanos();
+        plannedNanos = WARM_UP_STAGES * stageTime.toNanos() + stagesNanos;
         warmUp();
+        plannedNanos = doneNanos + stagesNanos;
         List<NodeProbe> timed = new ArrayList<>();
         for (String size : VALUE_SIZES) {
             progress.accept("callback costs, with values of " + size);
@@ -156,7 +168,7 @@ public final class Calibrator {
      */
     private void check() {
         progress.accept("checking each load in virtual time");
-        Duration length = stageTime.plus(stageTime.dividedBy(SETTLING_PART));
+        Duration length = stageLength();
         for (int clients : base.clients() == 0 ? List.of(0) : CLIENTS) {
             Scenario first = checked(clients, length);
             ProlongedRuns.untilProgressIsDecided(
@@ -183,8 +195,8 @@ public final class Calibrator {
 
     /** The cost of a byte is the difference between stages, so all follow the plan of the one with the largest values. */
     private void planPayloads() {
-        Duration length = stageTime.plus(stageTime.dividedBy(SETTLING_PART));
-        payloads = RealRun.payloadsOf(loaded(BUSY_CLIENTS, Collections.max(VALUE_SIZES), length), machinery.get());
+        payloads =
+                RealRun.payloadsOf(loaded(BUSY_CLIENTS, Collections.max(VALUE_SIZES), stageLength()), machinery.get());
         if (payloads.neededMebibytes() > 0) {
             progress.accept(
                     "WARNING: the model omits the cost of the values' bytes, because they need a heap of at least "
@@ -218,7 +230,7 @@ public final class Calibrator {
                 null,
                 node -> probes.computeIfAbsent(node, first -> new NodeProbe(node < base.nodes() ? cpuClock : null)));
         RealRun run = new RealRun(
-                loaded(clients, valueSize, settling.plus(stageTime)),
+                loaded(clients, valueSize, stageLength()),
                 SEED,
                 machinery.get().withPayloadPlan(payloads),
                 settling,
@@ -249,8 +261,15 @@ public final class Calibrator {
                 pauses);
     }
 
+    private Duration stageLength() {
+        return stageTime.plus(stageTime.dividedBy(SETTLING_PART));
+    }
+
     private ProgressListener stopping(Runnable stop) {
+        long earlierNanos = doneNanos;
         return (nowNanos, endNanos, events) -> {
+            doneNanos = Math.min(plannedNanos, earlierNanos + nowNanos);
+            position.reached(doneNanos, plannedNanos, events);
             if (isStopped) {
                 stop.run();
             }

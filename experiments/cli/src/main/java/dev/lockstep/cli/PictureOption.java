@@ -1,5 +1,7 @@
 package dev.lockstep.cli;
 
+import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
+
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.Scenario;
@@ -71,16 +73,27 @@ public final class PictureOption {
         try (ConsoleProgress progress = session.progress("drawing", ConsoleProgress.Unit.VIRTUAL_TIME)) {
             recording = Recording.of(scenario, seed, violation, events, progress);
         }
-        write(recording, session.messages());
+        write(recording, session, session.messages());
     }
 
     /** Writes a recording to each requested file and prints its path. */
-    public void write(Recording recording, PrintStream stream) {
+    public void write(Recording recording, CommandSession session, PrintStream stream) {
+        if (files.stream().anyMatch(file -> RunFormat.of(file) == RunFormat.PICTURE)) {
+            readState(recording, session);
+        }
         for (Path file : files()) {
             recording.write(file, events);
             stream.println("picture      " + file);
         }
         stream.flush();
+    }
+
+    /** Repeats a recorded run to read the state of its nodes, and shows the progress of that. */
+    public static void readState(Recording recording, CommandSession session) {
+        try (ConsoleProgress progress = session.progress("reading the state", ConsoleProgress.Unit.VIRTUAL_TIME)) {
+            long endNanos = Math.round(recording.result().virtualSeconds() * NANOS_PER_SECOND);
+            recording.readState(progress.expectingEndAt(endNanos));
+        }
     }
 
     static final class PicturePath implements ITypeConverter<Path> {

@@ -312,11 +312,17 @@ public final class Recording {
 
     /**
      * Returns the origin of each value of the violation, and at most {@code steps} steps of its causal slice with their
-     * effects. This repeats the run to read the state of the nodes.
+     * effects. This {@linkplain #readState reads the state}.
      */
     @Internal
-    public List<String> dataFlow(int steps, ProgressListener listener) {
-        return new DataFlowText(this, dataFlow(listener)).lines(steps);
+    public List<String> dataFlow(int steps) {
+        return new DataFlowText(this, dataFlow(cancellation())).lines(steps);
+    }
+
+    /** Repeats the run to read the state of the nodes, unless that has been done. */
+    @Internal
+    public void readState(ProgressListener listener) {
+        dataFlow(listener);
     }
 
     synchronized DataFlow dataFlow(ProgressListener listener) {

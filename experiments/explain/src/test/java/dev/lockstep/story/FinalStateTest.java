@@ -40,7 +40,7 @@ class FinalStateTest {
 
     @Test
     void theSliceStartsAtTheNamedNodeAndMarksNoEvent() {
-        List<String> lines = recording("crash: {node: 1, at: 2s}").dataFlow(1, ProgressListener.NONE);
+        List<String> lines = recording("crash: {node: 1, at: 2s}").dataFlow(1);
 
         assertThat(lines.get(1)).containsPattern("#\\d+  node 1");
         assertThat(lines).containsSequence("  3.000000 s  the run ends", "      ✗ caught-up is violated");

@@ -63,7 +63,7 @@ class MessageTraceTest {
     @Tag("ci")
     @Test
     void theFirstStepsOfTheSliceHaveBothConflictingProposals() {
-        assertThat(String.join("\n", RECORDING.dataFlow(15, ProgressListener.NONE)))
+        assertThat(String.join("\n", RECORDING.dataFlow(15)))
                 .containsPattern("receives PrePrepare.*first twin, conflicting")
                 .containsPattern("receives PrePrepare.*second twin, conflicting");
     }

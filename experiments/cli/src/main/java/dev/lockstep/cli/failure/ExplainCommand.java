@@ -1,7 +1,5 @@
 package dev.lockstep.cli.failure;
 
-import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
-
 import com.google.common.primitives.Ints;
 import dev.lockstep.cli.CommandLines;
 import dev.lockstep.cli.ExitCode;
@@ -101,7 +99,7 @@ public final class ExplainCommand extends Subcommand {
         if (logLines != null) {
             recording.limitDiagramLog(logLimit);
         }
-        picture.write(recording, out);
+        picture.write(recording, session, out);
         return ExitCode.HELD;
     }
 
@@ -115,15 +113,11 @@ public final class ExplainCommand extends Subcommand {
                                 .story(sentences == null ? recording.usualSentences() : sentences)
                                 .text());
         int stepLimit = steps != null ? steps : summary.isEmpty() ? DEFAULT_STEPS : 0;
-        printSection(stepLimit == 0 ? List.of() : dataFlow(recording, stepLimit));
-        printSection(recording.log(summary.isEmpty() || logLines != null ? logLimit : 0));
-    }
-
-    private List<String> dataFlow(Recording recording, int stepLimit) {
-        try (ConsoleProgress progress = session.progress("reading the state", ConsoleProgress.Unit.VIRTUAL_TIME)) {
-            long endNanos = Math.round(recording.result().virtualSeconds() * NANOS_PER_SECOND);
-            return recording.dataFlow(stepLimit, progress.expectingEndAt(endNanos));
+        if (stepLimit > 0) {
+            PictureOption.readState(recording, session);
+            printSection(recording.dataFlow(stepLimit));
         }
+        printSection(recording.log(summary.isEmpty() || logLines != null ? logLimit : 0));
     }
 
     private void printSection(List<String> lines) {

@@ -30,6 +30,7 @@ import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.RunFailedException;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.scenario.progress.ConsoleProgress;
 import dev.lockstep.scenario.syntax.FormatHeader;
 import dev.lockstep.store.EarlierResults;
 import dev.lockstep.store.LockstepVersion;
@@ -220,18 +221,19 @@ public final class CalibrateCommand extends Subcommand {
         if (!Files.isDirectory(storage)) {
             throw new InvalidInputException("--storage " + storage + " must be a directory");
         }
+        ConsoleProgress progress = session.progress(ConsoleProgress.Unit.TIME);
         Calibrator calibrator = new Calibrator(
                 base,
                 () -> new Machinery(Threads.perReplica(), transport.create(session.err()), null, null)
                         .withPayloads(!omitsPayloads),
                 stageTime(),
-                this::printStep);
+                step -> progress.printAbove(() -> printStep(step)));
         session.onInterrupt(calibrator::stop);
         printStep("this machine; to fit a real cluster, add --measurements (see '"
                 + CommandLines.mention("calibrate etcd-3.5") + "')");
         Calibration calibration;
-        try {
-            calibration = calibrator.execute(storage);
+        try (progress) {
+            calibration = calibrator.reportingTo(progress).execute(storage);
         } catch (RunFailedException e) {
             throw RealSession.explained(e);
         }
