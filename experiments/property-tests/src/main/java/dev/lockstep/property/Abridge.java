@@ -18,6 +18,7 @@ final class Abridge {
     /** Enough for the first waiting client of a stall. */
     private static final int FIRST_DETAILS = 4;
 
+    private static final Pattern LINE = Pattern.compile("(.{1,89}(?= |$)|.{89}) ?");
     private static final Pattern SENTENCE = Pattern.compile(" *\\d+\\.\\d{3} s  ");
     private static final Pattern FRAMEWORK =
             Pattern.compile("(java|jdk|sun|net\\.jqwik|org\\.(junit|assertj|gradle|apache\\.maven)|dev\\.lockstep)\\.");
@@ -58,6 +59,14 @@ final class Abridge {
 
     private static String omitted(int lines, String whole) {
         return "         ... " + NumberFormats.counted(lines, "more line") + " in the " + whole;
+    }
+
+    /** Returns a text below a label, broken between words so that its lines fit 100 columns. */
+    static List<String> indented(String text) {
+        return LINE.matcher(oneLine(text))
+                .results()
+                .map(line -> " ".repeat(line.start() == 0 ? 9 : 11) + line.group(1))
+                .toList();
     }
 
     static String oneLine(String text) {

@@ -49,6 +49,17 @@ final class Broken {
         }
     }
 
+    /** Runs only the scenarios that have very many faults. */
+    @Domain(LockstepDomain.class)
+    static class ForgetfulAmongManyFaults {
+        @Property(seed = "1", shrinking = ShrinkingMode.FULL)
+        void noFaultsBreakSafety(@ForAll @Simulated(protocol = "raft-forgetful") Scenario scenario, @ForAll long seed) {
+            if (scenario.faults().size() >= 200) {
+                Simulations.check(scenario, seed);
+            }
+        }
+    }
+
     /** Some runs list an optional part of a check as not run, and the others check it. */
     static class OptionalChecks {
 

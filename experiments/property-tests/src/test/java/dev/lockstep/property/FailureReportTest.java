@@ -43,6 +43,16 @@ class FailureReportTest {
     }
 
     @Test
+    void aLongFaultIsBrokenBetweenWords() {
+        String fault = "delay AppendEntries from node 1 to node 2, ".repeat(5).strip();
+
+        List<String> lines = Abridge.indented(fault);
+
+        assertThat(lines).hasSize(3).allMatch(line -> line.length() <= 100);
+        assertThat(Abridge.oneLine(String.join(" ", lines))).isEqualTo(fault);
+    }
+
+    @Test
     void theSampleHasTheScenarioAndSeedOfTheCapsule() {
         Scenario drawn = Scenario.fromYaml("{protocol: echo, duration: 60s}");
         Scenario shrunk = Scenario.fromYaml("{protocol: echo, duration: 3s}");

@@ -30,6 +30,18 @@ class PlantedBugTest {
         assertThat(capsule.resolvedScenario().nodes()).isEqualTo(3);
     }
 
+    @Tag("ci")
+    @Test
+    void aFailureAmongHundredsOfFaultsIsReportedWithFewInLinesThatFit() {
+        PropertyRun run = PropertyRun.of(Broken.ForgetfulAmongManyFaults.class, folder);
+
+        assertThat(run.lines()).anyMatch(line -> line.matches("faults   [1-3] of [2-9]\\d\\d left after shrinking"));
+        assertThat(run.lines())
+                .filteredOn(line -> line.startsWith("         "))
+                .isNotEmpty()
+                .allMatch(line -> line.length() <= 100);
+    }
+
     @Tag("full")
     @Test
     void aHastyAcknowledgementShrinksToOneCrashThatLosesWhatWasAcknowledged() {

@@ -47,7 +47,9 @@ public final class FaultyReplicas {
         } else if (event instanceof PbftEvent.RecoveryCompleted && byzantine.get(node) && !deviating.get(node)) {
             byzantine.clear(node);
             return true;
-        }
+        } else {
+return false;
+}
         BitSet faulty = faulty();
         ever.or(faulty);
         if (tooMany.isEmpty() && faulty.cardinality() > quorums.faulty()) {

@@ -12,6 +12,7 @@ import dev.lockstep.results.Outcome;
 import dev.lockstep.results.Report;
 import dev.lockstep.results.Summary;
 import dev.lockstep.results.Verdicts;
+import dev.lockstep.results.Wrapping;
 import dev.lockstep.runlog.RunLog;
 import dev.lockstep.scenario.KnownFailure;
 import dev.lockstep.scenario.Violation;
@@ -37,6 +38,8 @@ import org.jspecify.annotations.Nullable;
  * @param prey the distinct failures, in the order in which they were found
  */
 public record HuntReport(Hunt hunt, List<Prey> prey) {
+
+    private static final int MAX_LISTED_FAULTS = 5;
 
     private static final int MAX_DETAIL_LENGTH = 170;
     private static final double CONFIDENCE = 0.95;
@@ -124,9 +127,20 @@ public record HuntReport(Hunt hunt, List<Prey> prey) {
     private static String commands(Prey one, Function<Path, String> replay, Sequel sequel) {
         Path picture = one.beside() == null ? null : one.beside().picture();
         String continuation = sequel.continuations.get(one.file());
-        return (picture == null ? "" : "picture  " + picture + "\n")
+        return faults(one.capsule()) + (picture == null ? "" : "picture  " + picture + "\n")
                 + (continuation == null ? "" : "continue " + continuation + "\n")
                 + "replay   " + replay.apply(one.file());
+    }
+
+    /** Returns the lines that list the faults of a capsule, or that count them if shrinking has left many. */
+    private static String faults(Capsule capsule) {
+        List<String> faults = capsule.faults().faults().stream()
+                .map(fault -> fault.text(capsule.resolvedScenario().cluster()))
+                .toList();
+        String text = faults.size() > MAX_LISTED_FAULTS
+                ? faults.size() + " left after shrinking"
+                : String.join("; ", faults);
+        return faults.isEmpty() ? "" : String.join("\n", Wrapping.of("faults   " + text, "faults   ".length())) + "\n";
     }
 
     private Frame table() {
