@@ -134,9 +134,10 @@ final class SearchComparison {
             SearchSpace space = new SearchSpace(problem.parameters());
             int unguided = method == Method.MODEL ? space.dimensions() : Integer.MAX_VALUE;
             if (method == Method.COORDINATE) {
-                started.run();
+                started.run(first -> {});
             } else {
-                started.run(new ModelGuidedSearch(space, GOAL, 0.05, seeds, this, unguided)::run);
+                started.run(first ->
+                        new ModelGuidedSearch(space, GOAL, 0.05, seeds, this, unguided).run(first, () -> false));
             }
             recordProgress();
         }

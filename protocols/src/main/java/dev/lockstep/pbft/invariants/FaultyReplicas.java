@@ -48,8 +48,8 @@ public final class FaultyReplicas {
             byzantine.clear(node);
             return true;
         } else {
-return false;
-}
+            return false;
+        }
         BitSet faulty = faulty();
         ever.or(faulty);
         if (tooMany.isEmpty() && faulty.cardinality() > quorums.faulty()) {

@@ -137,9 +137,8 @@ public record HuntReport(Hunt hunt, List<Prey> prey) {
         List<String> faults = capsule.faults().faults().stream()
                 .map(fault -> fault.text(capsule.resolvedScenario().cluster()))
                 .toList();
-        String text = faults.size() > MAX_LISTED_FAULTS
-                ? faults.size() + " left after shrinking"
-                : String.join("; ", faults);
+        String text =
+                faults.size() > MAX_LISTED_FAULTS ? faults.size() + " left after shrinking" : String.join("; ", faults);
         return faults.isEmpty() ? "" : String.join("\n", Wrapping.of("faults   " + text, "faults   ".length())) + "\n";
     }
 
