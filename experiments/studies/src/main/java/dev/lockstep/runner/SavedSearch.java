@@ -9,6 +9,7 @@ import dev.lockstep.sweep.SweepFolder;
 import dev.lockstep.views.FrameFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +55,11 @@ public final class SavedSearch implements StudyTask {
     @Override
     public Optional<Frame> tableColumns(List<String> metrics) {
         return search.tableColumns(metrics);
+    }
+
+    @Override
+    public Optional<Duration> timeLimit() {
+        return search.timeLimit();
     }
 
     @Override
