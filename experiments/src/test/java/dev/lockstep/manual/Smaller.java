@@ -65,6 +65,7 @@ final class Smaller {
             new Change("baseline save", "--duration \\d+s", "--duration 2s --seeds 1..2"),
             new Change("real", "20s", "2s --warm-up 200ms"),
             new Change("calibrate", "$", " --stage 200ms"),
+            new Change("predict", " --set clients=400 .*", ""),
             new Change(
                     "predict", "$", " --set workload.openLoop.start=0s --set clients=4 --duration 300ms --warm-up 0s"));
 
