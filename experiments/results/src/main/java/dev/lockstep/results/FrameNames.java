@@ -11,6 +11,7 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.sweep.ArmGrid;
 import dev.lockstep.sweep.Arms;
 import java.lang.reflect.RecordComponent;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -53,6 +54,8 @@ public final class FrameNames {
             Frame.FROM, new MetricLabel("from", "s"),
             Frame.UNTIL, new MetricLabel("until", "s"));
 
+    private static final Set<String> LEADING = Set.of("protocol", ArmGrid.ARM);
+
     /** The labels whose values say what they are. */
     private static final Set<String> SELF_EXPLANATORY =
             Set.of(ArmGrid.ARM, ArmGrid.VARIANT, "protocol", "kind", Frame.CHANGE, Frame.EFFECT);
@@ -91,11 +94,16 @@ public final class FrameNames {
         return values(label).getOrDefault(value, value);
     }
 
-    /** Returns the name of the rows with these values of these labels, such as {@code raft, nodes=5}. */
+    /**
+     * Returns the name of the rows with these values of these labels, such as {@code raft, nodes=5}. It begins with the protocol or arm,
+     * because the first part of a name selects the colour of a line.
+     */
     public String rows(List<String> labels, List<String> values) {
         return IntStream.range(0, labels.size())
                 .filter(i -> !values.get(i).isEmpty())
-                .mapToObj(i -> {
+                .boxed()
+                .sorted(Comparator.comparing(i -> !LEADING.contains(labels.get(i))))
+                .map(i -> {
                     String label = labels.get(i);
                     String value = value(label, values.get(i));
                     boolean isAmbiguous = WORD.matcher(value).matches()

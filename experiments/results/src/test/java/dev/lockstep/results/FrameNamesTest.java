@@ -48,6 +48,16 @@ class FrameNamesTest {
         assertThat(names.rows(List.of(label), List.of(value))).isEqualTo(line);
     }
 
+    @ParameterizedTest
+    @CsvSource({"protocol, raft", "arm, batched"})
+    void theProtocolOrArmComesFirstAndSoSelectsTheColour(String label, String value) {
+        List<String> labels = List.of("nodes", label, "clients");
+        List<String> values = List.of("5", value, "2");
+        FrameNames names = new FrameNames(Frame.of(labels, List.of(), List.of(new Frame.Row(values, List.of(), ""))));
+
+        assertThat(names.rows(labels, values)).isEqualTo(value + ", nodes=5, clients=2");
+    }
+
     @Test
     void namesThatWouldBecomeEqualStayApart() {
         List<String> labels = List.of("faults.0.crash.disk", "faults.1.crash.disk");
