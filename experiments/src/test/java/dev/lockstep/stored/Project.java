@@ -3,6 +3,7 @@ package dev.lockstep.stored;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Splitter;
+import dev.lockstep.cli.ExitCode;
 import dev.lockstep.cli.Verbose;
 import dev.lockstep.sampling.SampleSize;
 import java.io.ByteArrayOutputStream;
@@ -24,9 +25,15 @@ public final class Project {
     static final Path SOURCES = Path.of("src/test/resources/dev/lockstep/stored");
 
     private Path directory;
+    private boolean acceptsUndecided;
 
     Project(Path parent) throws IOException {
         directory = Files.createDirectories(parent.resolve("ci"));
+    }
+
+    /** Accepts the exit code of an undecided check, for scenarios whose verdict does not matter. */
+    void acceptUndecided() {
+        acceptsUndecided = true;
     }
 
     Path path(String name) {
@@ -77,10 +84,18 @@ public final class Project {
         PrintStream stream = new PrintStream(bytes, true, StandardCharsets.UTF_8);
         int exitCode = Verbose.execute(words, stream, stream);
         String output = bytes.toString(StandardCharsets.UTF_8);
-        // so few explored runs may leave a check undecided
-        boolean isUndecided = output.matches("(?s).*lockstep: (no run decided|nothing was checked).*");
-        assertThat(exitCode).as("%s%n%s", command, output).isIn(isUndecided ? List.of(2) : List.of(0, 1));
+        assertThat(exitCode).as("%s%n%s", command, output).isIn(exitCodes(output));
         return output;
+    }
+
+    private List<Integer> exitCodes(String output) {
+        // so few explored runs may leave a check undecided
+        if (output.matches("(?s).*lockstep: (no run decided|nothing was checked).*")) {
+            return List.of(ExitCode.NO_VERDICT);
+        }
+        return acceptsUndecided && output.contains("UNDECIDED")
+                ? List.of(ExitCode.HELD, ExitCode.FAILED, ExitCode.UNDECIDED)
+                : List.of(ExitCode.HELD, ExitCode.FAILED);
     }
 
     /** Skips a test that is too costly for the standard build. */

@@ -47,6 +47,9 @@ class RoundTripTest {
     @BeforeEach
     void createProject(@TempDir Path directory) throws IOException {
         project = new Project(directory);
+        // the generated scenarios enable checks that their runs cannot decide, such as one for events that no node
+        // emits
+        project.acceptUndecided();
     }
 
     /** Returns all templates in a full sample, and otherwise the first of those that depend most on how they are stored. */
@@ -132,7 +135,8 @@ class RoundTripTest {
                         .fingerprint());
         assertThat(project.lockstep("history show --json --history=~/history.duckdb"))
                 .contains(RunFile.read(project.path("failed")).fingerprint());
-        project.lockstep("baseline compare ~/baseline.json");
+        writeSuite();
+        assertThat(project.lockstep("baseline compare ~/baseline.json")).doesNotContain("WORSE", "NOT COMPARED");
     }
 
     @Test
@@ -205,13 +209,18 @@ class RoundTripTest {
         return RunFile.read(project.path("run")).result().get("events").asLong() * 9 / 10;
     }
 
+    /** The suite names a server's classes by their absolute paths, so it cannot move with the project. */
     private void saveBaseline() throws IOException {
-        Path suite = Files.writeString(
+        Path suite = writeSuite();
+        project.lockstep("baseline save ~/baseline.json --seeds=1..2 --suite", suite);
+        Files.delete(suite);
+    }
+
+    private Path writeSuite() throws IOException {
+        return Files.writeString(
                 project.path("scenarios/suite.yaml"),
                 "cases: [{name: one, category: faults, description: one, target: ['messages>=0'], acceptable: ['messages>=0'], critical: ['messages>=0'], scenario: "
                         + RunFile.read(project.path("run")).scenario() + "}]");
-        project.lockstep("baseline save ~/baseline.json --seeds=1..2 --suite", suite);
-        Files.delete(suite);
     }
 
     private void assertWritten(List<String> formats) throws IOException {
