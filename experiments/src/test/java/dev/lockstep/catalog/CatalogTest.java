@@ -50,6 +50,8 @@ class CatalogTest {
             "gossip",
             "exchanges",
             "broadcast",
+            "neighboursMean",
+            "gossipsub",
             "neighboursMean");
 
     static Stream<CatalogEntry> entries() {
@@ -206,10 +208,16 @@ class CatalogTest {
                 .containsOnly(CheckStatus.PASSED, CheckStatus.NOT_RUN);
     }
 
-    /** Nine seconds at the full sample size. Client operations dominate the cost, so the regular build ends soon after they start. */
+    /**
+     * Nine seconds at the full sample size. Client operations dominate the cost, so the regular build ends soon after they start.
+     * A load that starts even later, once a large mesh has formed, has few messages, and keeps its duration.
+     */
     private static Duration shortDuration(Scenario scenario) {
         Duration full = Duration.ofSeconds(9);
         Duration start = scenario.clients() == 0 ? full : scenario.workload().start();
+        if (start.compareTo(full) > 0) {
+            return scenario.duration();
+        }
         return start.plusMillis(SampleSize.scaled((int) full.minus(start).toMillis()));
     }
 
@@ -220,6 +228,9 @@ class CatalogTest {
         }
         if (scenario.name().equals("raft-large-groups")) {
             return scenario.toBuilder().nodes(50).clients(10).groups(10).build();
+        }
+        if (scenario.protocol().equals("gossipsub")) {
+            return scenario.toBuilder().nodes(100).build();
         }
         int factor = Math.max(1, scenario.nodes() / 1_000);
         return scenario.toBuilder()

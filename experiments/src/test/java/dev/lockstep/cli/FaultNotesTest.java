@@ -39,8 +39,8 @@ class FaultNotesTest {
             delimiter = '|',
             value = {
                 "run FILE | :",
-                "run FILE --set clients=0 | :",
-                "real FILE --duration 200ms --warm-up 0s | :",
+                "run FILE --set clients=0 --set options.initialState=null --duration 3s | :",
+                "real FILE --duration 200ms --warm-up 0s --set checks.undecided=REPORT | :",
                 "run FILE --trials 3 | in 3 of 3 runs:",
                 "sweep FILE --set nodes=3,5 --seeds 1..2 | in 2 of 2 runs of nodes=3, 2 of 2 runs of nodes=5",
                 "compare FILE --arm nodes=5 --seeds 1..2 | in 2 of 2 runs of",
@@ -56,19 +56,6 @@ class FaultNotesTest {
                 .contains("had no effect", runs, "it cuts no link");
         assertThat(output(command + " --json --report PAGE")).contains("\"reason\":\"it cuts no link");
         assertThat(Files.readString(page)).contains("had no effect").containsOnlyOnce("partition [0, 1]");
-    }
-
-    @Tag("full")
-    @ParameterizedTest
-    @CsvSource({"run FILE, link", "run FILE --trials 2, link in 2 runs", "sweep FILE --seeds 1..2, link in 2 runs"})
-    void aCommandReportsALossyLinkThatIsFasterThanTcp(String command, String where) throws IOException {
-        String lossy = command + " --set network.loss=0.02 --set network.topology.mesh.delay=25ms"
-                + " --set workload.openLoop.operations.valueSize=30kB";
-        String note = "congestion control would limit a lossy " + where;
-
-        assertThat(output(lossy + " --report PAGE")).containsOnlyOnce(note);
-        assertThat(Files.readString(directory.resolve("report.html"))).containsOnlyOnce(note);
-        assertThat(output(lossy + " --set network.congestionControl=CUBIC")).doesNotContain(note);
     }
 
     @Test

@@ -103,7 +103,9 @@ class RunNotesTest {
         // runNotes has the same notes as data
         assertNoted(json.remove("notes").toString());
         assertReported(json.toString());
-        assertReported(Files.readString(directory.resolve("page.html")));
+        // the page also lists the scenario, with its presetNotes
+        assertReported(Files.readString(directory.resolve("page.html"))
+                .replaceFirst("presetNotes:\\s+- assumed a version", ""));
     }
 
     /** The window is a detail, which a summary omits. */

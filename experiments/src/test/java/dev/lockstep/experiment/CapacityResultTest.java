@@ -12,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.NavigableMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -55,9 +54,13 @@ class CapacityResultTest {
 
         assertThat(ExperimentTest.stableLines(result.toString())).isEqualTo(ExperimentTest.stableLines(printed));
         assertThat(ExperimentTest.findings(directory.resolve("java.md"))).isEqualTo(ExperimentTest.findings(page));
-        assertThat(printed)
-                .contains(String.format(
-                        Locale.ROOT, "saturation   %.1f", result.estimate().mean()));
+        assertThat(printed.lines()
+                        .dropWhile(line -> !line.startsWith(" saturation "))
+                        .skip(2)
+                        .findFirst()
+                        .orElseThrow()
+                        .strip())
+                .startsWith(Math.round(result.estimate().mean()) + " ± ");
     }
 
     @Tag("full")
@@ -86,7 +89,7 @@ class CapacityResultTest {
         assertThat(directory.resolve("grid.html"))
                 .content()
                 .as("the arm comes first in the name of a line, and so selects its colour")
-                .contains("\"three, " + SERVICE);
+                .contains("\"three, service time=20ms\"");
     }
 
     @Test

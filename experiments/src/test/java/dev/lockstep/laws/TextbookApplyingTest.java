@@ -76,7 +76,7 @@ class TextbookApplyingTest {
     }
 
     /**
-     * A write takes two round trips, which here exceeds the retry timeout, so flow control allows it three. A busy leader
+     * A write takes two round trips, which exceeds a retry timeout of 1 s, so flow control allows it three. A busy leader
      * receives nothing while it applies, so the writes form bursts, about one in each of the two round trips. A burst may take the
      * third to apply. By Little's law, that serves two thirds of the capacity: 2 * 600 writes per 1.8 s in the first case.
      */
@@ -85,8 +85,9 @@ class TextbookApplyingTest {
     @CsvSource({"300ms, 1000", "400ms, 1000", "300ms, 500"})
     void flowControlLimitsDistantClientsToTwoThirds(String oneWay, int applyMicros) {
         double capacity = 1e6 / applyMicros;
+        String fields = "protocol: raft, options: {retryTimeout: 1s}, costs: {apply: " + applyMicros + "us}";
 
-        assertThat(throughput("protocol: raft, costs: {apply: " + applyMicros + "us}", oneWay, 0, 0.85 * capacity, 120))
+        assertThat(throughput(fields, oneWay, 0, 0.85 * capacity, 120))
                 .isCloseTo(capacity * 2 / 3, withinPercentage(10));
     }
 
@@ -115,9 +116,10 @@ class TextbookApplyingTest {
                 .isEqualTo(Runner.run(scenario.bind(), 1).messages());
     }
 
+    /** The links have no congestion window. It would spread the bursts, and limit a long lossy link to less than the replicas can apply. */
     private static double throughput(String fields, String oneWay, double loss, double rate, int stopSeconds) {
         RunResult result = run(fields
-                + ", nodes: 3, duration: %ds, network: {loss: %s, topology: {mesh: {delay: %s}}},"
+                + ", nodes: 3, duration: %ds, network: {loss: %s, congestionControl: NONE, topology: {mesh: {delay: %s}}},"
                         .formatted(stopSeconds + 15, loss, oneWay)
                 + " workload: {openLoop: {start: 15s, stop: %ds, rate: %s, %s}}".formatted(stopSeconds, rate, WRITES));
         return result.value(Metrics.THROUGHPUT).orElseThrow();

@@ -66,7 +66,7 @@ class TuneCommandTest {
         assertThat(execute(words).out).doesNotContain("known ");
         assertThat(execute(words).out)
                 .containsPattern("known +options.replication.maxBatchEntries=64: \\S+ in 4 runs from the run database")
-                .containsPattern(" 1  known original -> options.replication.maxBatchEntries=64 .* kept");
+                .containsPattern(" 1  known original -> .* kept.*\\n +options.replication.maxBatchEntries=64 ");
         String[] others = words.clone();
         others[4] = "--over=options.replication.pipelineEntries=1,64";
         assertThat(execute(others).out).as("only fields that may change are").doesNotContain("known ");
@@ -214,7 +214,7 @@ class TuneCommandTest {
                 "1..2");
         assertThat(output.exitCode).isZero();
         assertThat(output.out)
-                .containsPattern("maxBatchEntries 1 -> 16 .* kept")
+                .containsPattern("maxBatchEntries 1 .* kept.*\\n +-> 16 ")
                 .containsPattern("limited by .*: crossed at the next higher rate");
     }
 
