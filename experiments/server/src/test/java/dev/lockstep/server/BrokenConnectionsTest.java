@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A correct server is not blamed for the connections that a fault has broken. */
+/** A correct server is not blamed for the connections that a fault has broken or delayed. */
 @Tag("ci")
 final class BrokenConnectionsTest {
     private static final String TOY = """
@@ -52,6 +52,14 @@ final class BrokenConnectionsTest {
                 "workload={script: [{at: 1s, client: 0, kind: GET, server: 0}, {at: 3s, client: 0, kind: GET, server: 0}]}");
 
         assertThat(result.operations().succeeded()).isEqualTo(2);
+    }
+
+    @Test
+    void theRequestsThatTimeOutOnADelayedLinkAreNoMissesOfProgress() {
+        RunResult result = run("workload={rate: 10}", "faults=[degrade: {at: 2s, lasts: 1s, delay: 400ms}]");
+
+        assertThat(result.operations().abandoned()).isPositive();
+        assertThat(result.status()).isEqualTo(CheckStatus.PASSED);
     }
 
     @Test
