@@ -80,10 +80,10 @@ public final class RunLogReport {
                         && !check.reason().isEmpty();
                 // a check may apply to some runs only, and a fraction would read as if it had failed in the others
                 boolean isClean = isWorst && (status == CheckStatus.PASSED || status == CheckStatus.NOT_RUN);
-                String extent = isClean
-                        ? ""
-                        : ReportNumbers.coverage(
-                                runs.with(status), summary.runs().total());
+                long total = summary.runs().total();
+                // a run that does not list a check has not run it either
+                long count = runs.with(status) + (status == CheckStatus.NOT_RUN ? total - runs.total() : 0);
+                String extent = isClean ? "" : ReportNumbers.coverage(count, total);
                 byReason.computeIfAbsent(hasReason ? ": " + check.reason() : "", unseen -> new ArrayList<>())
                         .add(check.name() + extent);
             }
