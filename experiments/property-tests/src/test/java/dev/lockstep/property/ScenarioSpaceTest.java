@@ -82,6 +82,9 @@ class ScenarioSpaceTest {
             set = {"nodes=6", "groups=2", "clients=4"})
     private static final class TwoGroups {}
 
+    @Simulated(protocol = "raft", kinds = FaultKind.CRASH, nodes = 9, clients = 7, set = "groups=3")
+    private static final class GroupsWithoutFixedClients {}
+
     @Test
     void anEarlierRevisionIsRejectedWithTheCommitThatRepeatsIt() {
         assertThatThrownBy(() -> sample(InRevision7.class, 1))
@@ -129,6 +132,8 @@ class ScenarioSpaceTest {
         assertThat(edges(TwoGroups.class).get(1).faults().faults()).hasSize(6);
         assertThat(sample(OneNode.class, 10)).allMatch(scenario -> scenario.nodes() == 1);
         assertThat(sample(TwoGroups.class, 10)).allMatch(scenario -> scenario.nodes() == 6 && scenario.clients() == 4);
+        assertThat(sample(GroupsWithoutFixedClients.class, 10))
+                .allMatch(scenario -> scenario.nodes() == 9 && scenario.groups() == 3 && scenario.clients() == 6);
     }
 
     private static CheckStatus recovery(Scenario scenario) {
