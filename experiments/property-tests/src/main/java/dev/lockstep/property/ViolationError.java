@@ -1,7 +1,7 @@
 package dev.lockstep.property;
 
-import dev.lockstep.data.DurationText;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.ScheduledAction;
 import dev.lockstep.scenario.Violation;
 import java.util.List;
 import java.util.stream.Stream;
@@ -41,10 +41,7 @@ public final class ViolationError extends AssertionError {
     static List<String> steps(Scenario scenario) {
         return Stream.concat(
                         scenario.faults().faults().stream().map(fault -> fault.text(scenario.cluster())),
-                        scenario.administration().stream()
-                                .map(action ->
-                                        action.action() + (action.group() == 0 ? "" : " in group " + action.group())
-                                                + " at " + DurationText.format(action.at())))
+                        scenario.administration().stream().map(ScheduledAction::text))
                 .toList();
     }
 

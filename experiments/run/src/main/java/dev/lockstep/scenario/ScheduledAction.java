@@ -2,6 +2,7 @@ package dev.lockstep.scenario;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.lockstep.data.Default;
+import dev.lockstep.data.DurationText;
 import dev.lockstep.data.Quantities;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.AdministrativeAction;
@@ -45,6 +46,12 @@ public record ScheduledAction(
     @Internal
     public static ScheduledAction inRandomGroup(Duration at, AdministrativeAction action, int groups, KeyedDraw draw) {
         return new ScheduledAction(at, action, groups == 1 ? 0 : (int) draw.below("group", groups));
+    }
+
+    /** Returns the action, its group and its time as they are printed. */
+    @Internal
+    public String text() {
+        return action + (group == 0 ? "" : " in group " + group) + " at " + DurationText.format(at);
     }
 
     /** Returns the same action at another time. */

@@ -1,5 +1,6 @@
 package dev.lockstep.study.explore;
 
+import com.google.common.collect.Lists;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.explore.Hunt;
 import dev.lockstep.explore.Scope;
@@ -15,6 +16,8 @@ import dev.lockstep.results.Verdicts;
 import dev.lockstep.results.Wrapping;
 import dev.lockstep.runlog.RunLog;
 import dev.lockstep.scenario.KnownFailure;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.ScheduledAction;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.scenario.results.CheckText;
 import dev.lockstep.store.Capsule;
@@ -39,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record HuntReport(Hunt hunt, List<Prey> prey) {
 
-    private static final int MAX_LISTED_FAULTS = 5;
+    private static final int MAX_LISTED_STEPS = 5;
 
     private static final int MAX_DETAIL_LENGTH = 170;
     private static final double CONFIDENCE = 0.95;
@@ -127,19 +130,22 @@ public record HuntReport(Hunt hunt, List<Prey> prey) {
     private static String commands(Prey one, Function<Path, String> replay, Sequel sequel) {
         Path picture = one.beside() == null ? null : one.beside().picture();
         String continuation = sequel.continuations.get(one.file());
-        return faults(one.capsule()) + (picture == null ? "" : "picture  " + picture + "\n")
+        return steps(one.capsule()) + (picture == null ? "" : "picture  " + picture + "\n")
                 + (continuation == null ? "" : "continue " + continuation + "\n")
                 + "replay   " + replay.apply(one.file());
     }
 
-    /** Returns the lines that list the faults of a capsule, or that count them if shrinking has left many. */
-    private static String faults(Capsule capsule) {
-        List<String> faults = capsule.faults().faults().stream()
-                .map(fault -> fault.text(capsule.resolvedScenario().cluster()))
-                .toList();
+    /** Returns the lines that list the faults and administrative actions of a capsule. */
+    private static String steps(Capsule capsule) {
+        Scenario scenario = capsule.resolvedScenario();
+        return listed("faults   ", Lists.transform(capsule.faults().faults(), fault -> fault.text(scenario.cluster())))
+                + listed("actions  ", Lists.transform(scenario.administration(), ScheduledAction::text));
+    }
+
+    private static String listed(String label, List<String> steps) {
         String text =
-                faults.size() > MAX_LISTED_FAULTS ? faults.size() + " left after shrinking" : String.join("; ", faults);
-        return faults.isEmpty() ? "" : String.join("\n", Wrapping.of("faults   " + text, "faults   ".length())) + "\n";
+                steps.size() > MAX_LISTED_STEPS ? steps.size() + " left after shrinking" : String.join("; ", steps);
+        return steps.isEmpty() ? "" : String.join("\n", Wrapping.of(label + text, label.length())) + "\n";
     }
 
     private Frame table() {
