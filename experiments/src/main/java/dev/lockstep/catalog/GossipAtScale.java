@@ -66,7 +66,7 @@ public final class GossipAtScale implements CatalogEntry {
     @Override
     public void run(ExperimentSession session) {
         RumorTrials trials = RumorTrials.run(session, session.scenario(), session.trials());
-        RunResult last = trials.results().get(trials.results().size() - 1);
+        RunResult last = trials.results().getLast();
         double uptimeSeconds = ManagementFactory.getRuntimeMXBean().getUptime() / MILLIS_PER_SECOND;
         double peakMebibytes = peakHeapBytes() / MEBIBYTE;
         double idleBytes = idleBytesPerNode(session.scenario(), session.seed());

@@ -86,7 +86,7 @@ class TerminalOutputTest {
         List<String> lines =
                 execute(false, 0, "run --verbose " + SMALL + trials).lines().toList();
 
-        assertThat(lines.get(1)).startsWith("all checks held").isEqualTo(lines.get(lines.size() - 1));
+        assertThat(lines.get(1)).startsWith("all checks held").isEqualTo(lines.getLast());
         assertThat(lines.subList(2, lines.size()))
                 .filteredOn(line -> line.matches(".*\\w.*"))
                 .doesNotHaveDuplicates();

@@ -52,7 +52,7 @@ class RunDatabaseFilesTest {
                                     + store.runs(session, 10).size())
                             .collect(Collectors.joining(", ")))
                     .isEqualTo(sessions);
-            RunRow run = store.runs(newestFirst.get(newestFirst.size() - 1), 1).get(0);
+            RunRow run = store.runs(newestFirst.getLast(), 1).get(0);
             assertThat(run.fingerprint()).isEqualTo(firstRun);
             StoredRunResult stored = store.run(run.run()).orElseThrow();
             JsonNode file = tree(FORMATS.resolve(release + "/run/run.json"));

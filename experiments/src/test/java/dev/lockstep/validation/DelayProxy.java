@@ -141,7 +141,7 @@ final class DelayProxy implements AutoCloseable {
     }
 
     private void sendAt(long dueNanos, Io action) {
-        var unused = sender.schedule(() -> untilClosed(action), dueNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+        var _ = sender.schedule(() -> untilClosed(action), dueNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
     }
 
     private static void spawn(Io action) {

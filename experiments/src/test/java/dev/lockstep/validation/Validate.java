@@ -207,7 +207,7 @@ public final class Validate implements Callable<Integer> {
             CompletionService<Samples> results = new ExecutorCompletionService<>(executor);
             for (int i = 0; i < clusters; i++) {
                 int share = Math.min(perCluster, count - i * perCluster);
-                var unused = results.submit(() -> measurement.measure(setup, share));
+                var _ = results.submit(() -> measurement.measure(setup, share));
             }
             Samples all = new Samples();
             for (int i = 1; i <= clusters; i++) {

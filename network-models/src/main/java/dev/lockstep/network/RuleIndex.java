@@ -38,10 +38,10 @@ final class RuleIndex<T> {
     }
 
     void add(ActiveRule rule, T value) {
-        if (blocks.isEmpty() || blocks.get(blocks.size() - 1).slots.size() == Long.SIZE) {
+        if (blocks.isEmpty() || blocks.getLast().slots.size() == Long.SIZE) {
             blocks.add(new Block<>(nodes));
         }
-        slots.put(rule, blocks.get(blocks.size() - 1).add(rule.rule().links(), rule.transport(), value));
+        slots.put(rule, blocks.getLast().add(rule.rule().links(), rule.transport(), value));
     }
 
     /** Removes a rule, and returns whether it was active. */

@@ -57,7 +57,7 @@ final class InOrderTransportTest {
             sent += gap;
             passing.passUntil(sent);
             messages.add(new FakeTransmission(seed, 0, 1, sent, 100, passing));
-            bad.transmit(messages.get(messages.size() - 1));
+            bad.transmit(messages.getLast());
         }
         passing.pass();
         long last = -1;

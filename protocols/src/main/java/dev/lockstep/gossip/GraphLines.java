@@ -207,8 +207,8 @@ final class GraphLines {
             }
         }
         cells.add(cell.toString().strip());
-        while (!cells.isEmpty() && cells.get(cells.size() - 1).isEmpty()) {
-            cells.remove(cells.size() - 1);
+        while (!cells.isEmpty() && cells.getLast().isEmpty()) {
+            cells.removeLast();
         }
         return cells;
     }

@@ -55,7 +55,7 @@ public final class QuorumRule implements NewViewRule {
             // replica that claims a distant log could otherwise fill the view with any number of null batches.
             boolean isNear = viewChange.stableSequence() - stable.sequence() <= watermarkDistance;
             if (isNear && !prepared.isEmpty()) {
-                last = Math.max(last, prepared.get(prepared.size() - 1).sequence());
+                last = Math.max(last, prepared.getLast().sequence());
             }
         }
         List<Chosen> chosen = new ArrayList<>();

@@ -56,7 +56,7 @@ final class StableCheckpointQueries {
                     queryIncarnation, stable, stored.checkpoint(), stored.prePrepared(), stored.view(), id, mac);
         }
         List<Held> held = running.checkpoints().held();
-        long taken = Math.max(checkpointBefore, held.get(held.size() - 1).sequence());
+        long taken = Math.max(checkpointBefore, held.getLast().sequence());
         long accepted = Math.max(taken, running.replica().log.highestAccepted());
         return new ReplyStable(
                 queryIncarnation, held, taken, accepted, running.replica().view(), id, mac);

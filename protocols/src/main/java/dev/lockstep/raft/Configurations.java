@@ -72,8 +72,8 @@ public final class Configurations {
     /** Drops the configurations at or after {@code index}. */
     public void truncatedFrom(long index) {
         while (entries.size() > 1 && last.index >= index) {
-            entries.remove(entries.size() - 1);
-            last = entries.get(entries.size() - 1);
+            entries.removeLast();
+            last = entries.getLast();
         }
     }
 

@@ -28,7 +28,7 @@ public final class Reconfiguration {
             return argumentError("server", remove.server(), replicas);
         } else if (action instanceof ChangeVoters change) {
             int first = change.voters().get(0);
-            int last = change.voters().get(change.voters().size() - 1);
+            int last = change.voters().getLast();
             return argumentError("voters", first < 0 ? first : last, replicas);
         }
         return null;

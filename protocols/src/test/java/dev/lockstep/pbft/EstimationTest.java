@@ -108,7 +108,7 @@ class EstimationTest {
         // a checkpoint is stable if a quorum took it, of which f may have lied about that
         long stable = correct.get(correct.size() - (quorums.quorum() - quorums.faulty()));
         assertThat(found == Estimation.UNKNOWN || found >= stable).isTrue();
-        assertThat(found).isLessThanOrEqualTo(correct.get(correct.size() - 1));
+        assertThat(found).isLessThanOrEqualTo(correct.getLast());
         // the correct ones come as far as each other in the end
         for (int replica = 0; replica < correct.size(); replica++) {
             told.add(reply(replica, List.of(), 9, 1000, 0));

@@ -188,7 +188,7 @@ class NewViewTest {
         // the others may not have executed it, and need this replica's commit
         List<TransferMessage.Status> told = backup.sentTo(0, TransferMessage.Status.class);
         assertThat(told).isNotEmpty();
-        assertThat(told.get(told.size() - 1).settledSequence()).isZero();
+        assertThat(told.getLast().settledSequence()).isZero();
     }
 
     /** A view change arrives at a new primary, and one other replica acknowledges it. */

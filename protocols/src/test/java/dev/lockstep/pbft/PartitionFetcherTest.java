@@ -382,7 +382,7 @@ class PartitionFetcherTest {
         its.clearEffects();
         sources.get(fetch.to()).onFetch(its, SELF, (Fetch) fetch.message());
         List<Message> sent = its.sentTo(SELF);
-        return sent.get(sent.size() - 1);
+        return sent.getLast();
     }
 
     private void take(int from, Message answer) {

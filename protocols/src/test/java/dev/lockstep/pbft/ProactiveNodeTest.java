@@ -244,8 +244,7 @@ class ProactiveNodeTest {
         }
         replica.expire(PbftTimer.RECOVERY);
         List<Request> asked = replica.sentTo(0, Request.class);
-        assertThat(asked.get(asked.size() - 1).timestamp())
-                .isGreaterThan(asked.get(0).timestamp());
+        assertThat(asked.getLast().timestamp()).isGreaterThan(asked.get(0).timestamp());
     }
 
     @Test
@@ -382,7 +381,7 @@ class ProactiveNodeTest {
     /** Another replica answers the recovery request, as executed here. */
     private void answered(int other, long sequence) {
         List<Request> asked = replica.sentTo(0, Request.class);
-        Request request = asked.get(asked.size() - 1);
+        Request request = asked.getLast();
         Outcome outcome = RecoveryPoint.of((Recover) request.operation(), sequence, OPTIONS.log())
                 .toOutcome();
         replica.receive(

@@ -118,7 +118,7 @@ class StateTransferClusterTest {
     }
 
     private static StateTransferred lastMove(PbftCluster cluster) {
-        return cluster.counts().moves.get(cluster.counts().moves.size() - 1);
+        return cluster.counts().moves.getLast();
     }
 
     /** Lies about parts of the state and about nothing else: changes them, or divides them otherwise with the same sum. */

@@ -228,7 +228,7 @@ class StateTransferTest {
 
     private static Checkpoint lastCheckpoint(ReplicaUnderTest replica) {
         var sent = replica.sentTo(0, Checkpoint.class);
-        return sent.get(sent.size() - 1);
+        return sent.getLast();
     }
 
     /** Answers all that the replica asks until it asks no more; returns how often it was asked for. */
@@ -270,7 +270,7 @@ class StateTransferTest {
     private Message truth(Effect.Sent fetch) {
         ahead.receive(1, fetch.message());
         List<StateMessage> said = ahead.sentTo(1, StateMessage.class);
-        StateMessage last = said.get(said.size() - 1);
+        StateMessage last = said.getLast();
         Authenticator authenticator = replica.key(fetch.to()).codes(1);
         if (last instanceof Data data) {
             return new Data(data.sequence(), data.content(), fetch.to(), authenticator);

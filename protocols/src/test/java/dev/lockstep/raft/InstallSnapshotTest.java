@@ -44,7 +44,7 @@ class InstallSnapshotTest {
         }
         assertThat(chunks.subList(0, chunks.size() - 1))
                 .allSatisfy(chunk -> assertThat(chunk.snapshot()).isNull());
-        assertThat(chunks.get(chunks.size() - 1).snapshot()).isNotNull();
+        assertThat(chunks.getLast().snapshot()).isNotNull();
         assertThat(offset)
                 .isEqualTo(
                         leader.context.storage().get("snapshot", Snapshot.class).sizeBytes());

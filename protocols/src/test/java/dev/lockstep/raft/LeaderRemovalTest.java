@@ -185,7 +185,7 @@ class LeaderRemovalTest {
             assertThat(cluster.counts().actionsDone).as("seed %d", seed).hasSize(5);
             assertThat(committed)
                     .anyMatch(configuration -> configuration.voters().cardinality() == 1);
-            assertThat(committed.get(committed.size() - 1)).isEqualTo(Configuration.ofFirst(3));
+            assertThat(committed.getLast()).isEqualTo(Configuration.ofFirst(3));
         }
     }
 }

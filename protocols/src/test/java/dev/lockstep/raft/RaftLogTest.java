@@ -76,10 +76,7 @@ class RaftLogTest {
             assertThat(log.lastIndex()).isEqualTo(entries.size());
             assertThat(log.slice(base + 1, entries.size()).toList()).isEqualTo(entries.subList(base, entries.size()));
             assertThat(log.lastTerm())
-                    .isEqualTo(
-                            entries.isEmpty()
-                                    ? 0
-                                    : entries.get(entries.size() - 1).term());
+                    .isEqualTo(entries.isEmpty() ? 0 : entries.getLast().term());
             assertThat(context.storage().endPosition()).isEqualTo(entries.size());
         }
     }

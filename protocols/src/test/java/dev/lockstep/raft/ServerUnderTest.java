@@ -218,7 +218,7 @@ public final class ServerUnderTest {
     /** The last message that was sent to a node. */
     Message lastTo(int to) {
         List<Message> messages = context.sentTo(to);
-        return messages.get(messages.size() - 1);
+        return messages.getLast();
     }
 
     /** The state of the server. */

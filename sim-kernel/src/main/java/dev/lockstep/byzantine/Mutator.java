@@ -282,7 +282,7 @@ final class Mutator {
         }
         List<?> elements = Containers.elements(value);
         if (elements != null) {
-            return elements.isEmpty() ? 1 : LIST_SITES + sites(elements.get(elements.size() - 1));
+            return elements.isEmpty() ? 1 : LIST_SITES + sites(elements.getLast());
         }
         Record parts = schema.partsOf(value);
         if (parts == null || !schema.isEditable(value, self)) {

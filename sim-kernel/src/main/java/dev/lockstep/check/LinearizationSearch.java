@@ -69,7 +69,7 @@ final class LinearizationSearch<O, R, S> {
             if (explored() > limit) {
                 return SearchResult.GAVE_UP;
             }
-            Frame<S> frame = frames.get(frames.size() - 1);
+            Frame<S> frame = frames.getLast();
             Frame<S> next = next(frame);
             if (next != null) {
                 frames.add(next);
@@ -82,7 +82,7 @@ final class LinearizationSearch<O, R, S> {
                 furthest = frames.size();
                 unexplained = remaining.position(remaining.firstToComplete(frame.candidates));
             }
-            frames.remove(frames.size() - 1);
+            frames.removeLast();
             if (frames.isEmpty()) {
                 return SearchResult.IMPOSSIBLE;
             }
@@ -177,7 +177,7 @@ final class LinearizationSearch<O, R, S> {
         List<int[]> paths =
                 visited.computeIfAbsent(new Configuration<>(remaining.placed(), state), unseen -> new ArrayList<>(1));
         if (addUnlessDominated(paths, used)) {
-            int[] earlier = frames.get(frames.size() - 1).candidates;
+            int[] earlier = frames.getLast().candidates;
             return new Frame<>(operation, remaining.candidates(earlier), state, used);
         }
         remaining.reinsert(operation);

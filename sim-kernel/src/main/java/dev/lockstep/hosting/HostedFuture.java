@@ -61,7 +61,7 @@ final class HostedFuture<T> extends CompletableFuture<T> {
     private CompletableFuture<T> until(long timeout, TimeUnit unit, Runnable end) {
         if (!isDone()) {
             var timer = executor.schedule(end, timeout, unit);
-            var unused = whenComplete((value, failure) -> timer.cancel(false));
+            var _ = whenComplete((value, failure) -> timer.cancel(false));
         }
         return this;
     }

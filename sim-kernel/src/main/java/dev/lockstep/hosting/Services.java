@@ -71,7 +71,7 @@ public final class Services {
     /** Returns a {@link #future} that completes with the result of the given stage, in a separate task. */
     public <T> CompletableFuture<T> follow(CompletionStage<T> other) {
         CompletableFuture<T> follower = future();
-        var unused = other.whenCompleteAsync(
+        var _ = other.whenCompleteAsync(
                 (value, failure) -> {
                     if (failure == null) {
                         follower.complete(value);

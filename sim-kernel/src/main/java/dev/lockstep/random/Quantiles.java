@@ -69,7 +69,7 @@ public record Quantiles(List<Point> points) implements Distribution {
     @Override
     public double mean() {
         Point first = points.get(0);
-        Point last = points.get(points.size() - 1);
+        Point last = points.getLast();
         double sum = first.probability * first.value + (1 - last.probability) * last.value;
         for (int i = 1; i < points.size(); i++) {
             Point before = points.get(i - 1);

@@ -78,7 +78,7 @@ public final class ProcessMeter {
     public synchronized Optional<Histogram> histogramSince(long nanos) {
         return histograms.isEmpty()
                 ? Optional.empty()
-                : Optional.of(histograms.get(histograms.size() - 1)).filter(latest -> latest.atNanos - nanos >= 0);
+                : Optional.of(histograms.getLast()).filter(latest -> latest.atNanos - nanos >= 0);
     }
 
     /** Accepts the values of the process's MXBeans. A negative allocation is unknown. */

@@ -106,7 +106,7 @@ final class ResourceSampler implements Runnable {
                     TimeUnit.NANOSECONDS.sleep(left);
                 } else {
                     before = sample(before, system);
-                    listener.accept(samples.get(samples.size() - 1));
+                    listener.accept(samples.getLast());
                 }
             }
         } catch (InterruptedException e) {

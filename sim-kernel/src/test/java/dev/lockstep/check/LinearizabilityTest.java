@@ -199,7 +199,7 @@ class LinearizabilityTest {
             if (next.invokedNanos() <= firstCompletion && after != null) {
                 order.add(next);
                 boolean explained = someOrderExplains(order, after);
-                order.remove(order.size() - 1);
+                order.removeLast();
                 if (explained) {
                     return true;
                 }

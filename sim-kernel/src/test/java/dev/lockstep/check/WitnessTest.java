@@ -115,7 +115,7 @@ class WitnessTest {
             if (next.invokedNanos() <= firstEnd && after != null) {
                 order.add(next);
                 boolean explained = someOrderExplains(order, after);
-                order.remove(order.size() - 1);
+                order.removeLast();
                 if (explained) {
                     return true;
                 }

@@ -63,7 +63,7 @@ class HostingTest extends HostContractFixture {
     }
 
     private static void after(Services services, long ticks, Runnable task) {
-        var unused = services.executor().schedule(task, ticks * TICK_NANOS, TimeUnit.NANOSECONDS);
+        var _ = services.executor().schedule(task, ticks * TICK_NANOS, TimeUnit.NANOSECONDS);
     }
 
     @OnEachHost
@@ -164,7 +164,7 @@ class HostingTest extends HostContractFixture {
                 note(services, failure.getMessage());
                 note(services, "end");
             });
-            var unused = services.executor().submit(() -> {
+            var _ = services.executor().submit(() -> {
                 throw new IOException("swallowed by the future otherwise");
             });
         });
@@ -178,8 +178,7 @@ class HostingTest extends HostContractFixture {
         host(services -> {
             CompletableFuture<String> foreign = new CompletableFuture<>();
             CompletableFuture<String> followed = services.follow(foreign);
-            var unused =
-                    followed.thenAcceptAsync(value -> note(services, value)).thenRun(() -> note(services, "end"));
+            var _ = followed.thenAcceptAsync(value -> note(services, value)).thenRun(() -> note(services, "end"));
             foreign.complete("value");
             note(services, followed.isDone());
         });
@@ -192,7 +191,7 @@ class HostingTest extends HostContractFixture {
         open(kind);
         host(services -> {
             CompletableFuture<String> never = services.future();
-            var unused = never.orTimeout(1, TimeUnit.MILLISECONDS).exceptionally(failure -> {
+            var _ = never.orTimeout(1, TimeUnit.MILLISECONDS).exceptionally(failure -> {
                 note(services, failure instanceof TimeoutException);
                 note(services, "end");
                 return "";

@@ -63,7 +63,7 @@ class SimulatedStorageTest {
         simulation.schedule(crashNanos, host -> host.crash(0, fate));
         simulation.schedule(5000, host -> host.restart(0));
         simulation.run();
-        return recorder.notes().get(recorder.notes().size() - 1);
+        return recorder.notes().getLast();
     }
 
     /** Cell "a" and two records are synced by 100 ns. Cell "b", a truncation and two more records are never synced. */

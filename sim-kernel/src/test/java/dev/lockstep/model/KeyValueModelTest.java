@@ -134,7 +134,7 @@ class KeyValueModelTest {
             if (next.invokedNanos() <= firstEnd && after != null) {
                 order.add(next);
                 boolean explained = someOrderExplains(order, after);
-                order.remove(order.size() - 1);
+                order.removeLast();
                 if (explained) {
                     return true;
                 }

@@ -86,7 +86,7 @@ class QuorumRpcTest {
     }
 
     private Timer timer() {
-        return ((Effect.TimerSet) context.effects().get(context.effects().size() - 1)).timer();
+        return ((Effect.TimerSet) context.effects().getLast()).timer();
     }
 
     private static void ping(Call call, Runnable next) {

@@ -101,8 +101,7 @@ class ClientTest {
     }
 
     private void rejectLast(int server, int hint) {
-        Request request =
-                (Request) context.sent().get(context.sent().size() - 1).message();
+        Request request = (Request) context.sent().getLast().message();
         client.receive(context, server, request.rejected(hint, "not the leader"));
     }
 

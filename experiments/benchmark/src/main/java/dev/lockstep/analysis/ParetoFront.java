@@ -88,7 +88,7 @@ public record ParetoFront(Objective first, Objective second, List<Point> points,
             // in the second.
 
             boolean isExact = !point.first().isLowerBound() && !point.second().isLowerBound();
-            if (isExact && (front.isEmpty() || isBetter(second, point, front.get(front.size() - 1)))) {
+            if (isExact && (front.isEmpty() || isBetter(second, point, front.getLast()))) {
                 front.add(point);
                 placed.add(point);
             } else {

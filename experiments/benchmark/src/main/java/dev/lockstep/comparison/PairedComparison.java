@@ -31,7 +31,7 @@ public final class PairedComparison implements SweepSink {
     /** Creates a comparison for a plan whose last axis lists the arms. */
     public PairedComparison(SweepPlan plan) {
         List<Axis> axes = plan.axes();
-        arms = axes.get(axes.size() - 1).values();
+        arms = axes.getLast().values();
         seeds = plan.seeds().listing();
         runs = new PairedRuns(axes.subList(0, axes.size() - 1), arms);
         metrics = plan.metrics();

@@ -49,7 +49,7 @@ public record Trend(
             Map<String, String> cell,
             List<String> values,
             List<PairedSample> samples) {
-        PairedSample change = samples.get(0).changeTo(samples.get(samples.size() - 1));
+        PairedSample change = samples.get(0).changeTo(samples.getLast());
         if (change.pairs() < 2 || samples.stream().anyMatch(sample -> sample.pairs() < 2 || !sample.isUnmarked())) {
             return Optional.empty();
         }

@@ -137,7 +137,7 @@ final class Trial {
     }
 
     SweepRun lastRun() {
-        return runs.get(runs.size() - 1);
+        return runs.getLast();
     }
 
     /** Records that the value of a criterion, if it has one, varies over the seeds as a metric of a run does. */

@@ -51,7 +51,7 @@ public final class RealArms implements RunExecutor {
 
     static void requireSupported(Scenario scenario) {
         try {
-            var unused = prepare(scenario, 1, false);
+            var _ = prepare(scenario, 1, false);
         } catch (IllegalArgumentException e) {
             throw new InvalidInputException(scenario.name() + " cannot run in real time: " + e.getMessage(), e);
         }

@@ -152,7 +152,7 @@ final class TuningSearch {
         if (evaluation != null) {
             apply(move, simpler, evaluation, () -> acceptance.simplify(reference, best, evaluation));
         }
-        return steps.get(steps.size() - 1).verdict();
+        return steps.getLast().verdict();
     }
 
     /** Returns the steps tried so far. */

@@ -26,7 +26,7 @@ class ConstraintTest {
         List<Cell> cells = sweep().constraint(condition).plan().cells();
         assertThat(cells.stream().map(cell -> String.join("x", cell.parameters().values())))
                 .containsExactly(left.split(" "));
-        assertThat(cells.get(cells.size() - 1).index()).isEqualTo(cells.size() - 1);
+        assertThat(cells.getLast().index()).isEqualTo(cells.size() - 1);
     }
 
     @ParameterizedTest

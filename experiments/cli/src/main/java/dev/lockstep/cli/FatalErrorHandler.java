@@ -34,7 +34,7 @@ public final class FatalErrorHandler implements Thread.UncaughtExceptionHandler 
 
     /** Loading a class allocates, which fails once the static fields of a hosted program have filled the heap. */
     private static void loadClassesForExit() {
-        var unused = FailedCode.outOfMemory(new OutOfMemoryError());
+        var _ = FailedCode.outOfMemory(new OutOfMemoryError());
         try {
             Class.forName("java.lang.Shutdown");
         } catch (ClassNotFoundException e) {

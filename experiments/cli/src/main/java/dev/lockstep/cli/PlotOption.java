@@ -125,7 +125,7 @@ final class PlotOption {
                         && !KEYS.contains(named)
                         && (equals < 0 || item.startsWith(" "))) {
                     List<String> titles = values.getOrDefault(key, List.of());
-                    titles.set(titles.size() - 1, titles.get(titles.size() - 1) + "," + item);
+                    titles.set(titles.size() - 1, titles.getLast() + "," + item);
                     continue;
                 }
                 key = equals < 0 ? key : named;

@@ -241,7 +241,7 @@ record PlotRequest(
             return Optional.of(name);
         }
         try {
-            var unused = tables.apply(List.of(name));
+            var _ = tables.apply(List.of(name));
         } catch (InvalidInputException noMetric) {
             List<String> varied =
                     table.labels().stream().filter(label -> spells(name, label)).toList();

@@ -103,7 +103,7 @@ public final class ReportFiles {
             throw new InvalidInputException(
                     edits.first().get() + " needs --plot, or --report with a .csv or .tex file");
         }
-        var unused = writers();
+        var _ = writers();
     }
 
     /** Returns whether {@link #require} has anything to reject. */
@@ -161,7 +161,7 @@ public final class ReportFiles {
     /** Adds a report file, as if it had been given with {@code --report}. */
     public void add(Path file) {
         report.files.add(file);
-        var unused = writers();
+        var _ = writers();
     }
 
     /** Returns the files of {@code --report}. */

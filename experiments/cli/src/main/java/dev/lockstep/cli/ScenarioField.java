@@ -80,7 +80,7 @@ record ScenarioField(String protocol, List<String> path, List<JsonNode> forms) {
     }
 
     String leaf() {
-        return path.get(path.size() - 1);
+        return path.getLast();
     }
 
     /** Returns the name of the enclosing field, or an empty string. */

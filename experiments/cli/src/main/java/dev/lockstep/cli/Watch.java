@@ -80,7 +80,7 @@ final class Watch {
     /** Returns the parser of the subcommand that the command line names. */
     static CommandLine innermost(ParseResult parsed) {
         List<CommandLine> commands = parsed.asCommandLineList();
-        return commands.get(commands.size() - 1);
+        return commands.getLast();
     }
 
     static boolean isRequested(ParseResult parsed) {

@@ -228,7 +228,7 @@ final class HistoryText {
                 normalized(fields.containsKey("found") && fields.get("found") == null ? "" : fields.get("found")),
                 fields.get("error") != null,
                 time(line, fields.getOrDefault("time", fields.get("timestamp")))));
-        if (type == RecordedEvent.Type.OK && events.get(events.size() - 1).isRead()) {
+        if (type == RecordedEvent.Type.OK && events.getLast().isRead()) {
             hasValueOfRead |= fields.containsKey("value");
             fields.keySet().stream().filter(field -> !FIELDS.contains(field)).forEach(unknownOfReads::add);
         }

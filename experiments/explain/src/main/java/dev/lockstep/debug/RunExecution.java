@@ -81,7 +81,7 @@ final class RunExecution implements DispatchListener, Observer {
         deviations.observe(timeNanos, node, event);
         boolean isFirstStart = event instanceof NodeLifecycle.Started started && !started.restart();
         if (!steps.isEmpty() && !isFirstStart) {
-            steps.get(steps.size() - 1).told().add(words.sentence(timeNanos, node, event));
+            steps.getLast().told().add(words.sentence(timeNanos, node, event));
         }
     }
 

@@ -218,7 +218,7 @@ public final class FieldTree {
         List<Slot> pending = new ArrayList<>(root.children.values());
         Collections.reverse(pending);
         while (!pending.isEmpty()) {
-            Slot slot = pending.remove(pending.size() - 1);
+            Slot slot = pending.removeLast();
             values.put(slot.path, slot);
             pending.addAll(Lists.reverse(List.copyOf(slot.children.values())));
         }
@@ -369,7 +369,7 @@ public final class FieldTree {
     }
 
     private Slot lastVisited() {
-        return slots.isEmpty() ? root : slots.get(slots.size() - 1);
+        return slots.isEmpty() ? root : slots.getLast();
     }
 
     /** Returns the slot for a field or element, or null if the limits exclude it. */

@@ -128,7 +128,7 @@ final class CausalTraceBuilder {
                     .append(EventFormatter.listed(others.stream()
                             .map(other -> formatter.name(other.node(), observed.event()))
                             .toList()))
-                    .append(laterTime("by", others.get(others.size() - 1), observed));
+                    .append(laterTime("by", others.getLast(), observed));
         }
         long event = observed.event();
         for (int i = 0; i < next.size(); i++) {

@@ -387,7 +387,7 @@ final class DataFlowText {
         int rest = total - shown.size();
         List<String> all = new ArrayList<>(shown);
         if (rest > 0) {
-            all.add(all.remove(all.size() - 1) + " (+" + rest + " " + noun + (rest == 1 ? ")" : "s)"));
+            all.add(all.removeLast() + " (+" + rest + " " + noun + (rest == 1 ? ")" : "s)"));
         }
         return all;
     }

@@ -125,8 +125,7 @@ final class DataTimeline {
                         + (violation.stacks().isEmpty()
                                 ? violation.detail()
                                 : violation.detail().lines().findFirst().orElse("")));
-        long last =
-                sentences.isEmpty() ? 0 : sentences.get(sentences.size() - 1).timeNanos();
+        long last = sentences.isEmpty() ? 0 : sentences.getLast().timeNanos();
         sentences.add(new Sentence(
                 recording.focusEvent(),
                 Math.max(last, recording.violatedNanos(violation)),

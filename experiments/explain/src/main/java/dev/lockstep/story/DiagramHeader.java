@@ -74,7 +74,7 @@ record DiagramHeader(
         long first = dispatches.isEmpty() ? 0 : dispatches.get(0).event();
         long start = first <= 1 ? 0 : dispatches.get(0).timeNanos();
         long end = SpaceTimeDiagram.endsEarly(recording, dispatches)
-                ? dispatches.get(dispatches.size() - 1).timeNanos()
+                ? dispatches.getLast().timeNanos()
                 : Math.round(recording.result().virtualSeconds() * 1e9);
         EventFormatter formatter = recording.formatter();
         List<String> nodes = new ArrayList<>();

@@ -114,8 +114,7 @@ final class SpaceTimeDiagram {
     /** Returns whether the run continues after the events in the diagram. */
     static boolean endsEarly(Recording recording, List<Dispatch> dispatches) {
         return !dispatches.isEmpty()
-                && dispatches.get(dispatches.size() - 1).event()
-                        < recording.result().events();
+                && dispatches.getLast().event() < recording.result().events();
     }
 
     private static String details(List<String> lines) {

@@ -54,7 +54,7 @@ final class StateReplay implements DispatchListener {
         this.first = window.get(0).event();
         Violation violation = recording.violation();
         this.endsInHang = violation != null && violation.facts().rule().equals(FailedCode.NEVER_RETURNS);
-        this.last = window.get(window.size() - 1).event() - (endsInHang ? 1 : 0);
+        this.last = window.getLast().event() - (endsInHang ? 1 : 0);
     }
 
     /**
@@ -77,7 +77,7 @@ final class StateReplay implements DispatchListener {
                 return record(recording, values, slice, Math.min(done, limit) / 3, recording.cancellation());
             }
         } else if (!all.isEmpty() && limit > 0 && !SpaceTimeDiagram.endsEarly(recording, all)) {
-            recorder.record(all.get(all.size() - 1), null);
+            recorder.record(all.getLast(), null);
         }
         return withOmissions(recorder.history(), recording);
     }

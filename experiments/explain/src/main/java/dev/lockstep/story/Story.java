@@ -20,7 +20,7 @@ public record Story(List<Sentence> sentences) {
     /** Returns a copy with the lines appended to its last sentence. */
     Story followedBy(List<String> lines) {
         List<Sentence> all = new ArrayList<>(sentences);
-        Sentence last = all.remove(all.size() - 1);
+        Sentence last = all.removeLast();
         all.add(new Sentence(
                 last.event(), last.timeNanos(), last.node(), last.text() + "\n\n" + String.join("\n", lines)));
         return new Story(all);

@@ -73,7 +73,7 @@ final class ViolationScope {
      */
     static ViolationScope of(@Nullable Violation violation, List<ObservedEvent> events) {
         ViolationScope scope = of(violation);
-        ObservedEvent last = events.isEmpty() ? null : events.get(events.size() - 1);
+        ObservedEvent last = events.isEmpty() ? null : events.getLast();
         ProtocolEvent violating =
                 violation != null && last != null && last.event() == violation.event() ? last.payload() : null;
         scope.excludesHeights = violating instanceof ReplicaProgress && !hasHeight(violating);

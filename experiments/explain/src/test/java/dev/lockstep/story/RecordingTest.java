@@ -51,7 +51,7 @@ class RecordingTest {
         assertThat(sentences)
                 .extracting(Sentence::text)
                 .anyMatch(text -> text.startsWith("Byzantine node 0 proposes batch 1 in view 0"));
-        Sentence last = sentences.get(sentences.size() - 1);
+        Sentence last = sentences.getLast();
         assertThat(last.text()).startsWith("agreement is violated: ");
         assertThat(last.event()).isEqualTo(liars.result().events());
         assertThat(sentences).isSortedAccordingTo((a, b) -> Long.compare(a.timeNanos(), b.timeNanos()));

@@ -76,7 +76,7 @@ public record Trend(
     }
 
     private TrendPoint latest() {
-        return points.get(points.size() - 1);
+        return points.getLast();
     }
 
     /** Returns whether the runs of the latest period follow different ones of another runtime revision. */

@@ -139,7 +139,7 @@ final class TrendQueries {
         String period = row.getString("period");
         int revision = (int) row.getDouble("revision");
         int runtimeRevision = row.getInt("runtime_revision");
-        Batch batch = batches.isEmpty() ? null : batches.get(batches.size() - 1);
+        Batch batch = batches.isEmpty() ? null : batches.getLast();
         if (batch == null
                 || !batch.period().equals(period)
                 || batch.runtimeRevision() != runtimeRevision

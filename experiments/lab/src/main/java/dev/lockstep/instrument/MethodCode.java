@@ -153,7 +153,7 @@ final class MethodCode extends MethodVisitor {
         isReloaded = opcode == Opcodes.ILOAD && variable == stored;
         stored = opcode == Opcodes.ISTORE || isReloaded ? variable : -1;
         // separates a constant from a call that takes a variable instead
-        if (opcode == Opcodes.ALOAD && !steps.isEmpty() && steps.get(steps.size() - 1).opcode == Opcodes.LDC) {
+        if (opcode == Opcodes.ALOAD && !steps.isEmpty() && steps.getLast().opcode == Opcodes.LDC) {
             add(opcode, "", "");
         }
     }

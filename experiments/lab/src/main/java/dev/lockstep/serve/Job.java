@@ -337,6 +337,6 @@ final class Job implements ProgressListener {
 
     /** Returns the latest interval, or null if there is none yet. */
     synchronized LiveMetrics.@Nullable Interval latest() {
-        return stretches.isEmpty() ? null : stretches.get(stretches.size() - 1);
+        return stretches.isEmpty() ? null : stretches.getLast();
     }
 }

@@ -324,7 +324,7 @@ final class ScenarioForm {
     /** Binding reads no jars. Resolving them here shows a refused one in the form, instead of as a failed run. */
     private static Scenario requireClassPath(Scenario scenario) {
         try {
-            var unused = ReplicaSettings.classPath(scenario);
+            var _ = ReplicaSettings.classPath(scenario);
         } catch (IllegalArgumentException e) {
             throw new InvalidInputException(String.valueOf(e.getMessage()), e);
         }

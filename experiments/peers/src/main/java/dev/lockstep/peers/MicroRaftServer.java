@@ -91,7 +91,7 @@ final class MicroRaftServer implements Transport, StateMachine, RaftNodeExecutor
     }
 
     void start() {
-        var unused = node.start();
+        var _ = node.start();
     }
 
     void stop() throws InterruptedException {
@@ -106,7 +106,7 @@ final class MicroRaftServer implements Transport, StateMachine, RaftNodeExecutor
     /** Copies a client's request, as decoding it would, and replicates it. */
     void put(int key, byte[] request, Runnable whenCommitted) {
         execute(() -> {
-            var unused = node.replicate(new Put("k" + key, request.clone())).thenRun(whenCommitted);
+            var _ = node.replicate(new Put("k" + key, request.clone())).thenRun(whenCommitted);
         });
     }
 
@@ -173,6 +173,6 @@ final class MicroRaftServer implements Transport, StateMachine, RaftNodeExecutor
 
     @Override
     public void schedule(Runnable task, long delay, TimeUnit unit) {
-        var unused = thread.schedule(task, delay, unit);
+        var _ = thread.schedule(task, delay, unit);
     }
 }

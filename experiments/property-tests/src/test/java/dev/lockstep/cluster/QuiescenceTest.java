@@ -211,11 +211,11 @@ class QuiescenceTest {
         List<ProtocolEvent> changes = cluster.events(node, ProtocolEvent.class).stream()
                 .filter(event -> event instanceof Quiesced || event instanceof Woke)
                 .toList();
-        return !changes.isEmpty() && changes.get(changes.size() - 1) instanceof Quiesced;
+        return !changes.isEmpty() && changes.getLast() instanceof Quiesced;
     }
 
     private static long commitIndex(TestCluster cluster, int node) {
         List<RaftEvent.CommitAdvanced> commits = cluster.events(node, RaftEvent.CommitAdvanced.class);
-        return commits.get(commits.size() - 1).commitIndex();
+        return commits.getLast().commitIndex();
     }
 }

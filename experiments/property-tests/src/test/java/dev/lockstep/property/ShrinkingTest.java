@@ -153,7 +153,7 @@ class ShrinkingTest {
         List<ScheduledAction> actions = drawn.value().administration();
 
         if (!actions.isEmpty()) {
-            ScheduledAction last = actions.get(actions.size() - 1);
+            ScheduledAction last = actions.getLast();
             assertThat(shrunk(drawn, scenario -> scenario.administration().contains(last))
                             .administration())
                     .containsExactly(last);

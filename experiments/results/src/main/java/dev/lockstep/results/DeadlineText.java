@@ -19,7 +19,7 @@ public final class DeadlineText {
     /** Returns a phrase such as {@code 200ms or 1s} for ascending deadlines; empty if there are none. */
     public static String of(List<Duration> deadlines) {
         List<String> all = deadlines.stream().map(DurationText::format).toList();
-        return all.size() <= 2 ? String.join(" or ", all) : all.get(0) + " to " + all.get(all.size() - 1);
+        return all.size() <= 2 ? String.join(" or ", all) : all.get(0) + " to " + all.getLast();
     }
 
     /** Returns the line for a table with these metrics, or none if it has no availability or the deadline is unknown. */

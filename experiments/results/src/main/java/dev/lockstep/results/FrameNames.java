@@ -193,7 +193,7 @@ public final class FrameNames {
         if (parts.isEmpty()) {
             return new MetricLabel(label, "");
         }
-        String name = parts.get(parts.size() - 1);
+        String name = parts.getLast();
         String owner = parts.size() < 2 || !name.matches("[a-z\\d]+") ? "" : parts.get(parts.size() - 2);
         if (label.startsWith("costs.")) {
             return MetricLabel.derived(name + ".cost", Metric.Unit.NUMBER);

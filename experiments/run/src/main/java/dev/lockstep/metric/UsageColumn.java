@@ -81,7 +81,7 @@ final class UsageColumn {
         if (!split.isTimed() || (readNanos < endNanos && endNanos <= nextBoundaryNanos())) {
             sample();
         } else if (isBytes && !periods.isEmpty() && readNanos == endNanos) {
-            double[] last = periods.get(periods.size() - 1);
+            double[] last = periods.getLast();
             double[] rest = selected(gauge.read());
             Arrays.setAll(last, index -> last[index] + rest[index]);
         }

@@ -86,7 +86,7 @@ record ServiceMoments(double mean, double square) {
      */
     private static ServiceMoments piecewise(List<Quantiles.Point> points) {
         Quantiles.Point first = points.get(0);
-        Quantiles.Point last = points.get(points.size() - 1);
+        Quantiles.Point last = points.getLast();
         double low = nanos(first.value());
         double high = nanos(last.value());
         double mean = first.probability() * low + (1 - last.probability()) * high;

@@ -25,7 +25,7 @@ public final class FormerTraces {
 
     private static boolean isValid(NamedText text, boolean isStrict) {
         try {
-            var unused = TraceFile.read(text, isStrict);
+            var _ = TraceFile.read(text, isStrict);
             return true;
         } catch (InvalidInputException e) {
             return false;

@@ -80,7 +80,7 @@ public final class LoadPeriods {
         } else if (phase instanceof Trace trace) {
             // the last arrival is followed by the mean interval, like every other
             List<TraceRow> rows = trace.rows();
-            long lastNanos = rows.get(rows.size() - 1).atNanos();
+            long lastNanos = rows.getLast().atNanos();
             long spanNanos = lastNanos - rows.get(0).atNanos();
             long instants = 1
                     + IntStream.range(1, rows.size())

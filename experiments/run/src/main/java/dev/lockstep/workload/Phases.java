@@ -51,7 +51,7 @@ public record Phases(List<Workload> phases) implements Workload {
 
     @Override
     public @Nullable Duration stop() {
-        return phases.get(phases.size() - 1).stop();
+        return phases.getLast().stop();
     }
 
     @Override

@@ -38,9 +38,7 @@ public record Script(List<ScriptedOperation> operations) implements Workload {
 
     /** Returns the time of the last operation. */
     Duration last() {
-        return operations.isEmpty()
-                ? Duration.ZERO
-                : operations.get(operations.size() - 1).at();
+        return operations.isEmpty() ? Duration.ZERO : operations.getLast().at();
     }
 
     @Override

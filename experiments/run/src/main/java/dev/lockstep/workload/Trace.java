@@ -171,8 +171,7 @@ public record Trace(
     /** Returns the time from the start until no operation is left, at the trace's speed. */
     Duration length() {
         List<TraceRow> recorded = lines().rows();
-        double nanos =
-                (double) recorded.get(recorded.size() - 1).atNanos() + (spreadOver == null ? 0 : spreadOver.toNanos());
+        double nanos = (double) recorded.getLast().atNanos() + (spreadOver == null ? 0 : spreadOver.toNanos());
         return Duration.ofNanos(TraceLines.scaled(nanos, speed == null ? 1 : speed));
     }
 

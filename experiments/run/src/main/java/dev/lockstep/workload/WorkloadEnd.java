@@ -24,7 +24,7 @@ public final class WorkloadEnd {
     public static Optional<Duration> of(Workload workload) {
         Duration stop = workload.stop();
         if (workload instanceof Phases phases) {
-            Workload last = phases.phases().get(phases.phases().size() - 1);
+            Workload last = phases.phases().getLast();
             return of(last).or(() -> Optional.of(last.start()));
         } else if (workload instanceof Trace trace) {
             Duration last = trace.start().plus(trace.length()).plus(trace.awaitsCluster() ? STARTUP : Duration.ZERO);

@@ -95,7 +95,7 @@ class ReplicaLagTest {
 
         assertThat(run.lagOverTime().series()).hasSize(4).hasEntrySatisfying("node 2", lags -> {
             assertThat(Collections.max(lags)).isEqualTo(result.measures().get("replicaLagMax"));
-            assertThat(lags.get(lags.size() - 1)).isLessThan(5);
+            assertThat(lags.getLast()).isLessThan(5);
         });
     }
 }

@@ -25,7 +25,7 @@ public record ExploredCode(Map<String, String> classes, String fingerprint) {
         }
         Run run = Runner.prepare(plan.scenario(), 1).threads(1);
         // unlike polls, the reports of a run on one thread come at the same points on every machine
-        var unused = run.check(run.stoppingWhen(() -> run.dispatchedEvents() >= SAMPLED_EVENTS)::reached);
+        var _ = run.check(run.stoppingWhen(() -> run.dispatchedEvents() >= SAMPLED_EVENTS)::reached);
         return new ExploredCode(classes, run.fingerprint());
     }
 }

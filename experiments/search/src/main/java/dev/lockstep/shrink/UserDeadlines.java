@@ -111,7 +111,7 @@ final class UserDeadlines {
 
     private static Optional<Duration> stopOf(Workload load) {
         if (load instanceof Phases phases) {
-            return stopOf(phases.phases().get(phases.phases().size() - 1));
+            return stopOf(phases.phases().getLast());
         }
         return load instanceof Script script
                 ? Optional.of(

@@ -78,7 +78,7 @@ class UserScenariosTest {
         List<Workload> lastPhases = new ArrayList<>();
         for (Scenario scenario : Explorations.generate(plan("raft-machines", 8))) {
             if (scenario.checks().liveness() == null && scenario.workload() instanceof Phases load) {
-                Script last = (Script) load.phases().get(load.phases().size() - 1);
+                Script last = (Script) load.phases().getLast();
                 assertThat(last.operations().stream()
                                 .map(operation -> operation.client() % scenario.groups())
                                 .distinct())

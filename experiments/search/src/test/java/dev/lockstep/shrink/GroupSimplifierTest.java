@@ -40,7 +40,7 @@ class GroupSimplifierTest {
         List<Scenario> candidates =
                 simplifier.fewerGroups().map(ScenarioBuilder::build).toList();
 
-        assertThat(candidates.get(candidates.size() - 1).faults())
+        assertThat(candidates.getLast().faults())
                 .hasToString("crash machine 4 at 1s\npause machine of leader of group 1 at 2s");
     }
 

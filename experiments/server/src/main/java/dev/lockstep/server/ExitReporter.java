@@ -125,8 +125,7 @@ final class ExitReporter implements NodeWrapper {
                 lastLines.stream().filter(line -> line.level() == highest).toList();
         return errors.stream()
                 .skip(Math.max(0, errors.size() - 2))
-                .filter(line ->
-                        line.thread().equals(errors.get(errors.size() - 1).thread()))
+                .filter(line -> line.thread().equals(errors.getLast().thread()))
                 .map(LogLine::text)
                 .collect(Collectors.joining("; "));
     }

@@ -39,13 +39,12 @@ final class NodeLauncher {
 
     /** Rejects unknown placeholders and unsupported launch options, without reading any jar. */
     void expandAll() {
-        var unusedJars = Placeholders.of(options.variables()).expand("jars", options.jars());
-        var unusedCommand = command();
-        var unusedProperties = properties();
-        var unusedJvmOptions = options.jvmOptionsOf(node, cluster.replicas());
+        var _ = Placeholders.of(options.variables()).expand("jars", options.jars());
+        var _ = command();
+        var _ = properties();
+        var _ = options.jvmOptionsOf(node, cluster.replicas());
         options.environment(placeholders).forEach(JvmOptions::requireVariable);
-        var unusedSettings =
-                placeholders.expand("client.settings", options.client().settings());
+        var _ = placeholders.expand("client.settings", options.client().settings());
     }
 
     Node simulated() {

@@ -165,7 +165,7 @@ public record ServerOptions(
 
         private static void requirePattern(String name, String pattern) {
             try {
-                var unused = Pattern.compile(pattern);
+                var _ = Pattern.compile(pattern);
             } catch (PatternSyntaxException e) {
                 throw new IllegalArgumentException(
                         name + "=" + pattern + " must be a regular expression (" + e.getDescription() + ")", e);

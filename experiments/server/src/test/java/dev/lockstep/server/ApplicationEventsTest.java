@@ -66,7 +66,7 @@ final class ApplicationEventsTest {
 
     private static List<String> eventsOf(Scenario scenario) {
         List<String> events = new ArrayList<>();
-        var unused = Runner.prepare(scenario, 1, List.of((nanos, node, event) -> {
+        var _ = Runner.prepare(scenario, 1, List.of((nanos, node, event) -> {
                     if (event instanceof ApplicationEvent) {
                         events.add(node + " " + event);
                     }

@@ -83,9 +83,7 @@ class SearchOptionsTest {
         assertThat(output.exitCode).isOne();
         assertThat(output.json().get("cells").findValuesAsText("verdict")).endsWith("AT_LIMIT", "CHECK_FAILED");
         assertThat(table()).extracting(row -> row.get("capacityMark")).endsWith("lowerBound", "");
-        assertThat(table().get(table().size() - 1))
-                .containsEntry("capacity", "")
-                .containsEntry("operationsPerSecond", "");
+        assertThat(table().getLast()).containsEntry("capacity", "").containsEntry("operationsPerSecond", "");
     }
 
     @Test

@@ -210,7 +210,7 @@ public final class RunCharts {
         if (all.isEmpty()) {
             return points;
         }
-        double last = logarithm(all.get(all.size() - 1));
+        double last = logarithm(all.getLast());
         double step = (last - logarithm(all.get(0))) / POINTS;
         double reached = Double.NEGATIVE_INFINITY;
         double fractionReached = 0;

@@ -292,7 +292,7 @@ public final class RunReport {
             table.row(impact.fault(), outage(impact), recovery(impact));
         }
         if (impacts.size() > worst.size()) {
-            FaultImpact last = worst.get(worst.size() - 1);
+            FaultImpact last = worst.getLast();
             table.row(
                     "and " + ReportNumbers.integer(impacts.size() - worst.size()) + " more, at most",
                     last.outageOpen() ? "unknown" : ReportNumbers.thousandths(last.outageSeconds()),

@@ -159,7 +159,7 @@ final class ThroughputBars {
     private static boolean endsUnserved(RunResult result) {
         List<LatencyInterval> intervals = result.latencyOverTime().intervals();
         return result.operations().pending() > 0
-                || (!intervals.isEmpty() && intervals.get(intervals.size() - 1).unsuccessful() > 0);
+                || (!intervals.isEmpty() && intervals.getLast().unsuccessful() > 0);
     }
 
     /** Returns the caption and the bars. */

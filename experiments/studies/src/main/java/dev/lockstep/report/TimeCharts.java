@@ -261,8 +261,7 @@ public final class TimeCharts {
     /** Returns a step series whose last step extends to the end. */
     private Series steps(String name, List<Point> points, double endSeconds) {
         if (!points.isEmpty()) {
-            points.add(Point.of(
-                    endSeconds / secondsPerUnit, points.get(points.size() - 1).y()));
+            points.add(Point.of(endSeconds / secondsPerUnit, points.getLast().y()));
         }
         return new Series(name, Form.STEP, points);
     }

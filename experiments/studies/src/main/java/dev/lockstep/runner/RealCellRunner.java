@@ -112,7 +112,7 @@ final class RealCellRunner {
             throw new IllegalArgumentException(settings.hint().apply("--warm-up ", "warmUp=")
                     + DurationText.format(warmUp) + " must end before window.until=" + DurationText.format(until));
         }
-        var unused = thresholds.watch(procedure.prepare(seeds.at(0), this::inMemory), alert -> {});
+        var _ = thresholds.watch(procedure.prepare(seeds.at(0), this::inMemory), alert -> {});
     }
 
     private void requireMeasurable(List<String> metrics) {
@@ -203,7 +203,7 @@ final class RealCellRunner {
     private WarmUp.Outcome warmUp(Thresholds bounds, ProgressListener progress, Consumer<String> print) {
         return withMachinery(seeds.at(0), machinery -> {
             WarmUp warmUp = new WarmUp(scenario, seeds.at(0), machinery, WarmUp.LONGEST, settings.instruments());
-            var unused = bounds.watch(warmUp.run(), alert -> {});
+            var _ = bounds.watch(warmUp.run(), alert -> {});
             WarmUp.Outcome outcome = stoppable(warmUp::stop, () -> warmUp.execute(progress));
             warmUp.warning().ifPresent(print);
             beforeNextRun = warmUp::passFailureTo;

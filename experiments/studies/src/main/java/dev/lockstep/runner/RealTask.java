@@ -131,7 +131,7 @@ public final class RealTask implements StudyTask {
         if (directory == null) {
             runAlone(log, entry);
         } else {
-            var unused = entry.locking(directory, lock -> {
+            var _ = entry.locking(directory, lock -> {
                 EarlierResults.copy(lock.directory(), plan.runs() == 1 ? RealFiles.NAMES : List.of(), entry::status);
                 return runAlone(log, entry);
             });
@@ -168,7 +168,7 @@ public final class RealTask implements StudyTask {
     }
 
     private void attemptTo(Runnable step) {
-        var unused = attempt(() -> {
+        var _ = attempt(() -> {
             step.run();
             return true;
         });

@@ -28,7 +28,7 @@ class AssertSafeTest {
         assertThatThrownBy(result::assertPassed).isInstanceOf(AssertionError.class);
         List<String> lines = result.toString().lines().toList();
         assertThat(lines).contains("no safety violation in 4 runs; requests went unserved in 2 (progress UNDECIDED)");
-        assertThat(lines.get(lines.size() - 1)).startsWith("no check failed");
+        assertThat(lines.getLast()).startsWith("no check failed");
     }
 
     @Test

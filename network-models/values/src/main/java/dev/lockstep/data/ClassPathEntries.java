@@ -168,7 +168,7 @@ public final class ClassPathEntries {
         try {
             Location location =
                     new Location(base.resolve(directory).toAbsolutePath().normalize(), entry.substring(start));
-            var unused = location.toString();
+            var _ = location.toString();
             return location;
         } catch (InvalidPathException e) {
             throw new InvalidInputException(field + "=" + entry + " must be a valid path", e);

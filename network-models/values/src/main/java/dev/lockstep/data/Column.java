@@ -50,7 +50,7 @@ public record Column(int index, String name, String base, long unitNanos) {
     public static String unitName(long unitNanos) {
         return UNITS.stream()
                 .filter(unit -> unit.nanos == unitNanos)
-                .map(unit -> unit.names.get(unit.names.size() - 1))
+                .map(unit -> unit.names.getLast())
                 .findFirst()
                 .orElse("");
     }

@@ -103,7 +103,7 @@ final class MavenResolver {
             return jars;
         }
         try (FileChannel lock = FileChannel.open(cache.resolve("lock"), CREATE, WRITE)) {
-            var unused = lock.lock();
+            var _ = lock.lock();
             jars = readCached(file);
             if (jars.isEmpty()) {
                 jars = runMaven(subject, coordinates);

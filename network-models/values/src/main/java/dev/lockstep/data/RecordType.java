@@ -42,7 +42,7 @@ final class RecordType {
         this.type = type;
         this.recordClass = RecordClass.of(type);
         List<RecordComponent> all = recordClass.components();
-        boolean tracksFields = !all.isEmpty() && UnsetFields.isTracker(all.get(all.size() - 1));
+        boolean tracksFields = !all.isEmpty() && UnsetFields.isTracker(all.getLast());
         this.components = tracksFields ? all.subList(0, all.size() - 1) : all;
         this.unset = tracksFields ? all.get(components.size()) : null;
         this.names = components.stream().map(LockstepMapper::fieldName).toList();

@@ -20,7 +20,7 @@ public record UnknownField(String path, List<String> known, String subject) {
     public static Optional<UnknownField> of(InvalidInputException error) {
         List<Throwable> chain = Stream.<Throwable>iterate(error, Objects::nonNull, Throwable::getCause)
                 .toList();
-        if (!(chain.get(chain.size() - 1) instanceof FieldException field)) {
+        if (!(chain.getLast() instanceof FieldException field)) {
             return Optional.empty();
         }
         List<String> known = field.known();

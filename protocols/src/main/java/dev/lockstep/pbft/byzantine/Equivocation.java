@@ -91,7 +91,7 @@ final class Equivocation implements Attack {
         } else if (choice == 1 || (choice == 3 && entries.size() == 1)) {
             entries.addAll(batch.entries());
         } else if (choice == 2) {
-            entries.remove(entries.size() - 1);
+            entries.removeLast();
         } else {
             Collections.reverse(entries);
         }

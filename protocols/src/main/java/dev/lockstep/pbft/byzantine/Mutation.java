@@ -202,7 +202,7 @@ public final class Mutation {
                 edited.remove(0);
                 break;
             case 1:
-                edited.add(edited.get(edited.size() - 1));
+                edited.add(edited.getLast());
                 break;
             default:
                 Collections.reverse(edited);

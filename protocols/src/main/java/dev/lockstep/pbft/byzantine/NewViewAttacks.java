@@ -64,7 +64,7 @@ final class NewViewAttacks {
         } else if (choice <= 2) {
             chosen.add(new Chosen(message.stable().sequence() + count + 1, bits));
         } else if (choice == 3) {
-            named.remove(named.size() - 1);
+            named.removeLast();
         } else {
             named.set(0, new Named(named.get(0).replica(), bits));
         }

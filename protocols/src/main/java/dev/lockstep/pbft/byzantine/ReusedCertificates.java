@@ -26,7 +26,7 @@ final class ReusedCertificates {
         if (!(original instanceof ViewChange message) || message.prepared().isEmpty()) {
             return;
         }
-        Prepared last = message.prepared().get(message.prepared().size() - 1);
+        Prepared last = message.prepared().getLast();
         if (last.certificate() == null) {
             return;
         }

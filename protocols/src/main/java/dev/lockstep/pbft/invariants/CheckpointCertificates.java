@@ -96,8 +96,7 @@ final class CheckpointCertificates extends PbftInvariant {
     }
 
     private void checkReport(int node, State state, ViewChange message) {
-        long latest =
-                message.checkpoints().get(message.checkpoints().size() - 1).sequence();
+        long latest = message.checkpoints().getLast().sequence();
         if (message.stableSequence() != state.stable || latest != state.latest) {
             throw violation("replica " + node + " requests view " + message.view() + " with checkpoints "
                             + message.stableSequence() + " to " + latest + ", but has " + state.stable + " to "

@@ -301,7 +301,7 @@ class ExchangeTest {
     private Outcome ask(int node, KeyValueOperation operation) {
         nodes[node].receive(contexts[node], CLIENT, new Ask(1, operation));
         List<Message> answers = contexts[node].sentTo(CLIENT);
-        return ((Answer) answers.get(answers.size() - 1)).outcome();
+        return ((Answer) answers.getLast()).outcome();
     }
 
     private void exchange(int initiator) {

@@ -72,7 +72,7 @@ public final class GuestProgram {
             throw new IllegalArgumentException(
                     "main=" + main.getName() + " must be outside dev.lockstep, whose classes are not rewritten");
         }
-        var unused = constructorFor(main, arguments);
+        var _ = constructorFor(main, arguments);
         return new GuestProgram(
                 main,
                 List.of(arguments),

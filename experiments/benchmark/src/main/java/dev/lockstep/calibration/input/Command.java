@@ -38,7 +38,7 @@ record Command(Line line, Tool tool, List<String> words, Map<String, String> ann
     /** Returns the last value of a flag that is written as {@code name=value} or {@code name value}. */
     String value(String name, String fallback) {
         List<String> values = values(name);
-        return values.isEmpty() ? fallback : values.get(values.size() - 1);
+        return values.isEmpty() ? fallback : values.getLast();
     }
 
     List<String> values(String name) {

@@ -75,7 +75,7 @@ final class CommandScanner {
         if (line.has(YcsbReport.ECHO) && !awaitsYcsbReport()) {
             start(line, Tool.YCSB, "");
         }
-        commands.get(commands.size() - 1).output().add(line);
+        commands.getLast().output().add(line);
     }
 
     /** Returns whether the last block of YCSB commands has fewer reports than commands so far. */

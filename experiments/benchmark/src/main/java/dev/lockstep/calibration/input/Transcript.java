@@ -122,11 +122,10 @@ final class Transcript {
                 hasResult = false;
             }
             hasResult |= toolOf(line) != null;
-            reports.get(reports.size() - 1).add(line);
+            reports.getLast().add(line);
         }
         if (!hasResult) {
-            collector.warn(
-                    reports.get(reports.size() - 1).get(0).source(), "not used, because the report is incomplete");
+            collector.warn(reports.getLast().get(0).source(), "not used, because the report is incomplete");
         }
         return reports;
     }

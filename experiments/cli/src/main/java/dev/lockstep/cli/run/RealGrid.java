@@ -84,7 +84,7 @@ record RealGrid(
         if (processes.settings(scenario, options) != null) {
             throw needsOneRun("a server on real processes");
         }
-        var unused = options.times.unmeasured(scenario);
+        var _ = options.times.unmeasured(scenario);
         return Cell.of(cell.index(), cell.parameters(), scenario);
     }
 

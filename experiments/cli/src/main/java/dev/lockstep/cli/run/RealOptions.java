@@ -19,7 +19,7 @@ final class RealOptions {
     /** Returns these options for each run of a grid. */
     RealSettings settings(PrintStream warnings) {
         // so that an invalid option is not reported as the problem of a cell
-        var unused = machinery.withoutFiles(warnings);
+        var _ = machinery.withoutFiles(warnings);
         return new RealSettings(
                 (scenario, seed, directory) -> machinery.create(scenario, seed, directory, warnings),
                 watch.instruments(),

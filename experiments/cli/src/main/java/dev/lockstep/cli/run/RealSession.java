@@ -288,8 +288,8 @@ final class RealSession {
                 options.machinery.create(onThreads, seed, directory, session.err()),
                 WarmUp.LONGEST,
                 options.watch.instruments());
-        var unusedCapture = exports.attach(Map.of(), onThreads, warmUp.run()::record);
-        var unusedWindows = bounds.watch(warmUp.run(), alert -> {});
+        var _ = exports.attach(Map.of(), onThreads, warmUp.run()::record);
+        var _ = bounds.watch(warmUp.run(), alert -> {});
         return warmUp;
     }
 

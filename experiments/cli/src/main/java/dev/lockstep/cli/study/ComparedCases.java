@@ -241,7 +241,7 @@ final class ComparedCases {
                     .findFirst()
                     .orElseThrow(() -> e);
             // reports an error that has another cause
-            var unused = application.apply(assignments.stream()
+            var _ = application.apply(assignments.stream()
                     .filter(one -> !SweepParameter.isList(one))
                     .toList());
             throw new InvalidInputException("the list " + list + remedy, e);

@@ -179,6 +179,6 @@ final class Lifetime {
     }
 
     private Sample last() {
-        return samples.get(samples.size() - 1);
+        return samples.getLast();
     }
 }

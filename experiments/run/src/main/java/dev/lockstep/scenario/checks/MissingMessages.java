@@ -260,8 +260,7 @@ final class MissingMessages {
                                 + ApplicationChecks.time(first.sentNanos) + ", and is still missing after "
                                 + ApplicationChecks.time(waitedNanos) + " without faults"
                                 + (lost.size() > 1
-                                        ? "; the last was sent at "
-                                                + ApplicationChecks.time(lost.get(lost.size() - 1).sentNanos)
+                                        ? "; the last was sent at " + ApplicationChecks.time(lost.getLast().sentNanos)
                                         : "")
                                 + cause)
                 .rule(LOST)

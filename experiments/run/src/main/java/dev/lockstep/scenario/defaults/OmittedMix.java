@@ -63,7 +63,7 @@ public final class OmittedMix {
                 List<String> path = List.of(part.split("\\."));
                 if (JsonTrees.at(fields, path.subList(0, path.size() - 1)) instanceof ObjectNode mix
                         && !JsonTrees.at(fields, path).equals(JsonTrees.at(own, path))) {
-                    mix.remove(path.get(path.size() - 1));
+                    mix.remove(path.getLast());
                 }
             }
         }

@@ -223,7 +223,7 @@ final class CallbackWatchdog implements AutoCloseable {
             // a thread that waits for input is runnable, in a native method
             boolean awaitsInput = cpuNow == polledCpuNanos
                     && !frames.isEmpty()
-                    && frames.get(frames.size() - 1).isNativeMethod();
+                    && frames.getLast().isNativeMethod();
             boolean isWaiting = worker == null && (awaitsInput || sampler.state(thread) != Thread.State.RUNNABLE);
             polledCpuNanos = cpuNow;
             waitedNanos += isWaiting ? pollNanos : 0;
@@ -328,7 +328,7 @@ final class CallbackWatchdog implements AutoCloseable {
         isClosed = true;
         if (violation != null) {
             // clear the interrupt that this watchdog caused
-            var unused = Thread.interrupted();
+            var _ = Thread.interrupted();
         }
         Future<?> timer = next;
         if (timer != null) {

@@ -107,8 +107,7 @@ final class HeapMetrics {
         if (!series.growth.isCertain()) {
             return;
         }
-        Map<String, Long> grown =
-                new TreeMap<>(series.probes.get(series.probes.size() - 1).bytesByClass());
+        Map<String, Long> grown = new TreeMap<>(series.probes.getLast().bytesByClass());
         series.probes.get(0).bytesByClass().forEach((name, bytes) -> grown.merge(name, -bytes, Long::sum));
         List<Map.Entry<String, Long>> largestFirst = grown.entrySet().stream()
                 .filter(entry -> entry.getValue() > 0)

@@ -78,7 +78,7 @@ public final class RenewalTimes {
 
     /** Returns what remains at a random instant. An infinite mean has no such instant, so a new time begins. */
     public double residual(long bits) {
-        double total = totals.get(totals.size() - 1);
+        double total = totals.getLast();
         if (!Double.isFinite(total)) {
             return sample(bits);
         }
@@ -136,7 +136,7 @@ public final class RenewalTimes {
 
     private void addProposal(double share, double mean, double weight, LongToDoubleFunction proposal) {
         meanNanos += share * mean;
-        totals.add(totals.get(totals.size() - 1) + share * weight);
+        totals.add(totals.getLast() + share * weight);
         proposals.add(proposal);
     }
 

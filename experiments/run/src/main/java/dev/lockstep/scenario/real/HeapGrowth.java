@@ -175,7 +175,7 @@ public record HeapGrowth(double mebibytesPerMinute, double error, int collection
     }
 
     private static List<Probe> settled(List<Probe> probes) {
-        double settledMinutes = probes.isEmpty() ? 0 : SETTLING_FRACTION * probes.get(probes.size() - 1).minutes;
+        double settledMinutes = probes.isEmpty() ? 0 : SETTLING_FRACTION * probes.getLast().minutes;
         return probes.stream().filter(probe -> probe.minutes >= settledMinutes).toList();
     }
 

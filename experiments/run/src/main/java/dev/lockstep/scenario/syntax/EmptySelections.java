@@ -54,7 +54,7 @@ public final class EmptySelections {
             for (NodeTarget target : targets.read(item.getKey(), item.getValue(), true)) {
                 NodeSet set = targets.setOf(target);
                 if (set != null) {
-                    var unused = targets.pool(set);
+                    var _ = targets.pool(set);
                 }
             }
         }

@@ -38,7 +38,7 @@ public final class RangeHint {
 
     /** The path may be relative to a part of the scenario, such as its options. */
     private static boolean isRange(List<JsonMappingException.Reference> path, JsonNode fields) {
-        String name = path.isEmpty() ? null : path.get(path.size() - 1).getFieldName();
+        String name = path.isEmpty() ? null : path.getLast().getFieldName();
         if (name == null || (path.size() > 1 && NODE_SET.matcher(name).matches())) {
             return false;
         }

@@ -45,7 +45,7 @@ final class FormerTables {
 
     private static boolean isValid(JsonNode scenario) {
         try {
-            var unused = ScenarioTree.ofStored(scenario).bind();
+            var _ = ScenarioTree.ofStored(scenario).bind();
             return true;
         } catch (IllegalArgumentException invalid) {
             return false;

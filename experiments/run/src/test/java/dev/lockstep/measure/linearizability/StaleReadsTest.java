@@ -118,7 +118,7 @@ class StaleReadsTest {
         List<Write> pending = new ArrayList<>();
         for (String key : List.of("k", "l")) {
             writes.add(new Write(-1, key, null, -2));
-            writes.get(writes.size() - 1).acknowledgedMillis = -1;
+            writes.getLast().acknowledgedMillis = -1;
         }
         Histogram expected = new Histogram(3);
         for (int step = 0; step < 5_000; step++) {
@@ -142,7 +142,7 @@ class StaleReadsTest {
                 Value value = random.nextInt(10) == 0 ? null : Value.of("v" + random.nextInt(8));
                 long id = invoke(value == null ? new KeyValueOperation.Delete(key) : new Put(key, value), millis);
                 pending.add(new Write(id, key, value, millis));
-                writes.add(pending.get(pending.size() - 1));
+                writes.add(pending.getLast());
             } else {
                 complete(pending.remove(random.nextInt(pending.size())), random.nextInt(5) > 0, writes, millis);
             }

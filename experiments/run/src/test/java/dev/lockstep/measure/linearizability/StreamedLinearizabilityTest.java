@@ -135,7 +135,7 @@ class StreamedLinearizabilityTest {
         for (int id = 0; id < writes.size(); id++) {
             succeed(id, Outcome.DONE);
         }
-        read(invoke(new Get("k")), writes.get(writes.size() - 1).value());
+        read(invoke(new Get("k")), writes.getLast().value());
 
         assertThat(proof.holds()).isTrue();
         assertThat(proof.retained()).isZero();

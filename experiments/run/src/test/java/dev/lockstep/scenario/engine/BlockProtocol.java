@@ -100,7 +100,7 @@ public final class BlockProtocol implements Protocol<BlockProtocol.Options> {
                     && (!options.byIdentity()
                             || vote.block() == blocks.get(vote.block().id()))) {
                 votes.add(vote);
-                context.send(CLIENT, votes.get(votes.size() - 1));
+                context.send(CLIENT, votes.getLast());
             }
         }
     }

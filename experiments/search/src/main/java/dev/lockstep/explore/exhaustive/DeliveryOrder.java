@@ -83,7 +83,7 @@ record DeliveryOrder(
     long lastRestartNanos() {
         return crashes.isEmpty()
                 ? 0
-                : crashes.get(crashes.size() - 1).at().plus(RESTART_DELAY).toNanos();
+                : crashes.getLast().at().plus(RESTART_DELAY).toNanos();
     }
 
     /** Returns the scenario that produces this order when it is run with {@link #seed}. */

@@ -180,13 +180,13 @@ public final class OrderSearch implements Hunter {
         long fixedPrefix = handled.stream()
                 .filter(event -> event.timeNanos() < order.fixedUntilNanos())
                 .count();
-        Long before = orders.get(handled.get(handled.size() - 1).state());
+        Long before = orders.get(handled.getLast().state());
         if (before == null) {
             add(order.overtaken(), () -> execute(order.applyTo(plan.scenario()), order.seed()));
         } else if (before <= fixedPrefix) {
             return;
         }
-        orders.put(handled.get(handled.size() - 1).state(), fixedPrefix);
+        orders.put(handled.getLast().state(), fixedPrefix);
         long visitedNanos = firstVisitedNanos(handled, settledNanos(order, arrivals));
         for (Arrival message : arrivals) {
             if (message.arrivesNanos() >= order.fixedUntilNanos() && message.arrivesNanos() <= visitedNanos) {
@@ -255,7 +255,7 @@ public final class OrderSearch implements Hunter {
                 return event.timeNanos();
             }
         }
-        return handled.get(handled.size() - 1).timeNanos();
+        return handled.getLast().timeNanos();
     }
 
     /**

@@ -178,7 +178,7 @@ public final class EarlyEnd implements Observer {
 
     private static @Nullable Duration loadStop(Workload load) {
         if (load instanceof Phases phases) {
-            return loadStop(phases.phases().get(phases.phases().size() - 1));
+            return loadStop(phases.phases().getLast());
         }
         return load instanceof Script script
                 ? script.operations().stream().map(ScriptedOperation::at).reduce(Duration.ZERO, Comparators::max)

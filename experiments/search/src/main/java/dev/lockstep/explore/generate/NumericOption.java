@@ -119,6 +119,6 @@ record NumericOption(List<RecordComponent> path) {
     }
 
     private RecordComponent last() {
-        return path.get(path.size() - 1);
+        return path.getLast();
     }
 }

@@ -158,6 +158,6 @@ final class Corpus {
                 return items.get(i);
             }
         }
-        return items.get(items.size() - 1);
+        return items.getLast();
     }
 }

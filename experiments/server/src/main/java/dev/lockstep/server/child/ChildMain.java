@@ -39,7 +39,7 @@ public final class ChildMain {
     public static void premain(String patches, Instrumentation jvm) throws Exception {
         JdkHooks.install(PARENT.machine());
         // loading a class opens files, so the hook must not be the first to need one
-        var unused = JdkHooks.path("/..");
+        var _ = JdkHooks.path("/..");
         List<ClassDefinition> classes = new ArrayList<>();
         for (File patch : Objects.requireNonNull(new File(patches).listFiles())) {
             classes.add(new ClassDefinition(

@@ -17,7 +17,7 @@ final class ClassHistogram {
     static Optional<Frame> take() {
         long startCpuNanos = cpuNanos();
         // the first call takes long, but does not pause the server
-        var unused = ManagementFactory.getPlatformMBeanServer();
+        var _ = ManagementFactory.getPlatformMBeanServer();
         long startNanos = System.nanoTime();
         Optional<String> text = HeapHistogram.text();
         long tookNanos = System.nanoTime() - startNanos;

@@ -58,7 +58,7 @@ public final class ChildProcesses implements ProcessCluster {
             Map<Record, Launch> byOptions = new HashMap<>();
             for (Record options : setup.options().apply(node)) {
                 Launch launch = launcher.apply(node, options);
-                var unused = Installation.userOptions(launch, setup.jvmOptions());
+                var _ = Installation.userOptions(launch, setup.jvmOptions());
                 byOptions.put(options, launch);
             }
             launches.add(byOptions);

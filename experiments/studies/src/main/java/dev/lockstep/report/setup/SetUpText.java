@@ -206,7 +206,7 @@ public final class SetUpText {
                 .map(trip -> NumberFormats.significant(roundTrips * trip.toNanos() / 1e6, 2))
                 .distinct()
                 .toList();
-        return all.size() <= 2 ? String.join(" or ", all) : all.get(0) + " to " + all.get(all.size() - 1);
+        return all.size() <= 2 ? String.join(" or ", all) : all.get(0) + " to " + all.getLast();
     }
 
     private static String network(Scenario scenario) {

@@ -73,7 +73,7 @@ public final class LiveTable {
                     Locale.ROOT,
                     " %-24s %12s %-6s %s",
                     label,
-                    RealMetrics.text(values.get(values.size() - 1)),
+                    RealMetrics.text(values.getLast()),
                     unit,
                     Sparkline.of(values)));
         }

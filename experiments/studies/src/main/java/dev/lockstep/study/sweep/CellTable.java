@@ -127,7 +127,7 @@ public final class CellTable {
     /** Runs end in order, so an interruption can cut only the last cell short. */
     private String verdict(CellResult row) {
         boolean isCut = !result.isComplete()
-                && row.equals(rows.get(rows.size() - 1))
+                && row.equals(rows.getLast())
                 && row.runs() < result.plan().seeds().count();
         return Frame.marks(
                 row.violations() > 0 ? RunValues.FAILED : "",

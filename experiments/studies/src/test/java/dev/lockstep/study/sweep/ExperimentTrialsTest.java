@@ -112,7 +112,7 @@ class ExperimentTrialsTest {
         List<RunResult> results = run("{protocol: echo, duration: 2s, options: {breakAfter: 5}}");
         List<String> lines = print(results.subList(0, 1));
         assertThat(lines).anySatisfy(line -> assertThat(line).startsWith("seed 4: violation of answer-limit at event"));
-        assertThat(lines.get(lines.size() - 1)).startsWith("A CHECK FAILED");
+        assertThat(lines.getLast()).startsWith("A CHECK FAILED");
     }
 
     @Test

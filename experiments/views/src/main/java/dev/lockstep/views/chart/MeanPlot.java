@@ -266,7 +266,7 @@ final class MeanPlot {
         if (rows.isEmpty()) {
             return;
         }
-        String x = along.isEmpty() ? "" : along.get(along.size() - 1);
+        String x = along.isEmpty() ? "" : along.getLast();
         List<String> values = along.isEmpty() || along.equals(PERIOD)
                 ? List.of("")
                 : Lists.transform(rows, row -> row.labels().get(table.labelOf(x)));

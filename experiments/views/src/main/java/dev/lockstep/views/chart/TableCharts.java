@@ -72,10 +72,7 @@ public final class TableCharts {
         long lines = chart.series().stream().map(Series::name).distinct().count();
         if (plot.kind() == NamedTable.Kind.GRID && lines > 2 * MAX_LINES && lines <= MAX_PANELS * MAX_LINES) {
             return List.of(HeatMaps.of(
-                    means,
-                    Objects.requireNonNullElse(
-                            plot.x(), means.labels().get(means.labels().size() - 1)),
-                    metrics.get(0)));
+                    means, Objects.requireNonNullElse(plot.x(), means.labels().getLast()), metrics.get(0)));
         }
         if (plot.kind() == NamedTable.Kind.GRID && plot.x() != null) {
             chart = Chart.of(
@@ -149,7 +146,7 @@ public final class TableCharts {
                     new Prose("No chart of " + label.title() + ": every run has no value, or only a lower bound."));
         }
         double min = exact.get(0);
-        double max = exact.get(exact.size() - 1);
+        double max = exact.getLast();
         if (exact.size() == runs.rows().size() && min == max) {
             return List.of(
                     new Prose("No chart of " + label.title() + ": every value is " + EstimateText.of(min) + "."));

@@ -183,7 +183,7 @@ public final class InjectedClasses {
         definitions.put(type, definition);
         if (definition.hasStaticsClass()) {
             byte[] statics = loader.classes().definitions().staticsOf(definition, Kind.SHARED_LOADER, staticsClasses++);
-            var unused = LoaderInternals.defineClass(loader, statics, domain);
+            var _ = LoaderInternals.defineClass(loader, statics, domain);
         }
         if (!definition.name().equals(name)) {
             JdkGenerators.stopGeneratingAccessors();

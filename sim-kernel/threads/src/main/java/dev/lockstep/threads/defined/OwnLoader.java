@@ -108,7 +108,7 @@ public final class OwnLoader {
         OwnLoader own = Objects.requireNonNull(of(type.getClassLoader()));
         for (String name : Objects.requireNonNull(own.definitionOf(type)).file().inSignatures) {
             try {
-                var unused = own.forName(name.replace('/', '.'), false);
+                var _ = own.forName(name.replace('/', '.'), false);
             } catch (ClassNotFoundException | LinkageError | RuntimeException unavailable) {
                 // the guest has not asked for this class, so it must not fail yet
             }
@@ -187,7 +187,7 @@ public final class OwnLoader {
         if (definition.hasStaticsClass()) {
             int index = Incarnation.current().service(StaticsCount.class, StaticsCount::new).value++;
             byte[] statics = shared.classes().definitions().staticsOf(definition, Kind.OWN_LOADER, index);
-            var unused = LoaderInternals.defineClass(loader, statics, domain);
+            var _ = LoaderInternals.defineClass(loader, statics, domain);
         }
         return type;
     }

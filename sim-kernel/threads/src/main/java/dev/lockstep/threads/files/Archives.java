@@ -55,7 +55,7 @@ final class Archives {
         }
         try (InputStream in = new GuestFileInputStream(file)) {
             if (mode != ZipFile.OPEN_READ) {
-                var unused = FileMethods.delete(file);
+                var _ = FileMethods.delete(file);
             }
             return new Source(FileNames.of(file), copyOf(in), ZipFile.OPEN_READ | ZipFile.OPEN_DELETE);
         }

@@ -30,7 +30,7 @@ final class NodeFileConnection extends URLConnection {
 
     @Override
     public void connect() throws IOException {
-        var unused = getInputStream();
+        var _ = getInputStream();
     }
 
     @Override

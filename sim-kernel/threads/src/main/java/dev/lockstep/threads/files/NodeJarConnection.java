@@ -24,7 +24,7 @@ final class NodeJarConnection extends JarURLConnection {
 
     @Override
     public void connect() throws IOException {
-        var unused = getJarFile();
+        var _ = getJarFile();
     }
 
     @Override

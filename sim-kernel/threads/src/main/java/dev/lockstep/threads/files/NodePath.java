@@ -123,8 +123,8 @@ final class NodePath implements Path {
         List<String> kept = new ArrayList<>();
         for (String name : steps()) {
             boolean isUp = name.equals("..");
-            if (isUp && !kept.isEmpty() && !kept.get(kept.size() - 1).equals("..")) {
-                kept.remove(kept.size() - 1);
+            if (isUp && !kept.isEmpty() && !kept.getLast().equals("..")) {
+                kept.removeLast();
             } else if (!name.equals(".") && !(isUp && isAbsolute)) {
                 kept.add(name);
             }

@@ -98,7 +98,7 @@ public final class Rpc {
         pending.put(call, response);
         services.send(to, new RpcMessage(Type.REQUEST, call.id(), kind, request));
         Future<?> expiry = timer.schedule(() -> expire(call, kind, timeout), timeout.toNanos(), TimeUnit.NANOSECONDS);
-        var unused = response.whenComplete((bytes, failure) -> {
+        var _ = response.whenComplete((bytes, failure) -> {
             pending.remove(call);
             expiry.cancel(false);
         });
@@ -161,7 +161,7 @@ public final class Rpc {
             return;
         }
         try {
-            var unused = handler.handle(call.peer(), request.payload())
+            var _ = handler.handle(call.peer(), request.payload())
                     .thenAccept(response -> reply(call, Type.REPLY, kind, response))
                     .exceptionally(failure -> {
                         fail(call, kind, failure);

@@ -105,7 +105,7 @@ public final class GuestMBeanServer implements MBeanServer {
                 "The MBeanServerDelegate MBean cannot be unregistered");
         MBeanRegistration callbacks = bean.object instanceof MBeanRegistration own ? own : null;
         if (callbacks != null) {
-            var unused = callBack(() -> {
+            var _ = callBack(() -> {
                 callbacks.preDeregister();
                 return name;
             });

@@ -245,7 +245,7 @@ public final class ThreadsBean extends PlatformBean implements ThreadMXBean {
     private List<GuestThread> threads() {
         List<GuestThread> threads = ThreadDump.threads();
         peak = Math.max(peak, threads.size());
-        highestId = Math.max(highestId, threads.get(threads.size() - 1).threadId());
+        highestId = Math.max(highestId, threads.getLast().threadId());
         return threads;
     }
 

@@ -74,7 +74,7 @@ final class SocketSettings {
     }
 
     <T> void set(SocketOption<T> option, @Nullable T value) {
-        var unused = get(option);
+        var _ = get(option);
         if (value == null || (value instanceof Integer number && !isInRange(option, number))) {
             throw new IllegalArgumentException("Invalid value '" + value + "' for " + option);
         }

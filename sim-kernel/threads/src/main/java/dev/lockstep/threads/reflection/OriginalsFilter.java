@@ -16,7 +16,7 @@ record OriginalsFilter(ObjectInputFilter filter) implements ObjectInputFilter {
     static void install(ObjectInputStream in) {
         ObjectInputFilter filter = in.getObjectInputFilter();
         if (filter != null && !(filter instanceof OriginalsFilter)) {
-            var unused = Privileged.get(() -> SET_FILTER.invoke(in, new OriginalsFilter(filter)));
+            var _ = Privileged.get(() -> SET_FILTER.invoke(in, new OriginalsFilter(filter)));
         }
     }
 

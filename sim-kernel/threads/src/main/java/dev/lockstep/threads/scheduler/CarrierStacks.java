@@ -208,7 +208,7 @@ final class CarrierStacks implements Stacks, DelegatedCpu.Handoff {
         private boolean awaitBaton() {
             while (baton != this && !isRetired) {
                 LockSupport.park(CarrierStacks.this);
-                var unused = Thread.interrupted();
+                var _ = Thread.interrupted();
             }
             return !isRetired;
         }

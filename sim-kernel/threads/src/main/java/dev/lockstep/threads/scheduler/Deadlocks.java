@@ -51,7 +51,7 @@ final class Deadlocks {
                 return cycle;
             }
         }
-        path.remove(path.size() - 1);
+        path.removeLast();
         return List.of();
     }
 

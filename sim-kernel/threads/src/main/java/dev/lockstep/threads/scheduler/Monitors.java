@@ -53,7 +53,7 @@ public final class Monitors {
         if (!owners.isEmpty()) {
             awaitRelease(scheduler.running(), monitor);
         }
-        if (inJdk.isEmpty() || inJdk.get(inJdk.size() - 1) != monitor) {
+        if (inJdk.isEmpty() || inJdk.getLast() != monitor) {
             if (inJdk.size() >= MAX_UNCHECKED) {
                 forgetReleasedInJdk();
             }

@@ -60,7 +60,7 @@ public final class Privileged {
 
     /** Writes such a field, even if it is final. */
     public static void write(Object object, String field, @Nullable Object value) {
-        var unused = get(() -> accessors(object, field).setter.invoke(object, value));
+        var _ = get(() -> accessors(object, field).setter.invoke(object, value));
     }
 
     private static Accessors accessors(Object object, String name) {
