@@ -4,10 +4,9 @@ setlocal
 set "HERE=%~dp0"
 set "JAVA=java"
 if defined JAVA_HOME set "JAVA=%JAVA_HOME%\bin\java.exe"
-rem JDKs older than 17 reject this option.
-"%JAVA%" --enable-native-access=ALL-UNNAMED -version >nul 2>&1
+"%JAVA%" -fullversion 2>&1 | findstr /r /c:"version .2[5-9]" /c:"version .[3-9][0-9]" >nul
 if errorlevel 1 (
-  echo lockstep: Java is missing or too old: install a JDK, 17 or newer, and set JAVA_HOME to its home directory>&2
+  echo lockstep: Java is missing or too old: install a JDK, 25 or newer, and set JAVA_HOME to its home directory>&2
   exit /b 2
 )
 rem The user's collector and heap size take precedence, and a file of options may have both.
@@ -44,7 +43,7 @@ if errorlevel 1 (
   call mvn -q -pl experiments -am compile dependency:build-classpath -DincludeScope=runtime -DoutputEncoding=UTF-8 "-Dmdep.outputFile=%STATE%\libraries" 1>&2
   if errorlevel 1 (
     popd
-    echo lockstep: the build failed: fix the errors above. The build requires Maven, 3.8.7 or newer, and a JDK, 17 or newer>&2
+    echo lockstep: the build failed: fix the errors above. The build requires Maven, 3.10 or newer, and a JDK, 25 or newer>&2
     exit /b 2
   )
   popd

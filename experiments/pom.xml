@@ -266,7 +266,7 @@
                     </condition>
                     <fail unless="tools.are.there" message="Jupyter is not installed. On Debian: ${jupyter.install}"/>
                     <!-- A patched class of the Jupyter kernel, which shadows the one in its jar. -->
-                    <javac srcdir="${maven.multiModuleProjectDirectory}/notebooks/kernel" destdir="${jupyter.kernel}" release="17" includeantruntime="false"/>
+                    <javac srcdir="${maven.multiModuleProjectDirectory}/notebooks/kernel" destdir="${jupyter.kernel}" release="${maven.compiler.release}" includeantruntime="false"/>
                     <!-- Interrupt by signal, which ends the kernel visibly. An interrupt message leaves it responding but unable to run cells. -->
                     <!-- The kernel logs only warnings and errors. -->
                     <echo file="${jupyter.kernel}/logging.properties">handlers = java.util.logging.ConsoleHandler

@@ -25,7 +25,7 @@ spec:
       restartPolicy: Never
       containers:
         - name: shard
-          image: eclipse-temurin:17-jre
+          image: eclipse-temurin:25-jre
           workingDir: /sweep
           env:
             - name: SHARDS # must equal completions

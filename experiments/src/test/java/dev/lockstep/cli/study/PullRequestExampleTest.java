@@ -72,7 +72,7 @@ class PullRequestExampleTest {
                 mvn() { mkdir target && echo "$(git log -1 --format=%s) $*" >>../builds; }
                 """;
         JsonNode compare =
-                LockstepMapper.yaml().readTree(Files.readString(WORKFLOW)).at("/jobs/compare/steps/5/run");
+                LockstepMapper.yaml().readTree(Files.readString(WORKFLOW)).at("/jobs/compare/steps/6/run");
 
         assertThat(bash(project + compare.textValue(), "")).isZero();
         assertThat(Files.readAllLines(directory.resolve("builds")))
