@@ -134,7 +134,7 @@ class OldestLibrariesTest {
 
         try (URLClassLoader loader = oldest(jar)) {
             assertThat(execute(loader, 2, "run", scenario.toString()))
-                    .contains("ASM 9.2.0 is too old", "asm 9.6 or newer");
+                    .contains("ASM 9.2.0 is too old", "asm 9.8 or newer");
         }
     }
 

@@ -20,8 +20,8 @@ public final class Libraries {
 
     /** For the thread runtime. */
     public static final Libraries THREADS = new Libraries(
-            new Library("ASM", "org.ow2.asm:asm", "org.objectweb.asm.ClassReader", "9.6"),
-            new Library("ASM", "org.ow2.asm:asm-commons", "org.objectweb.asm.commons.Remapper", "9.6"),
+            new Library("ASM", "org.ow2.asm:asm", "org.objectweb.asm.ClassReader", "9.8"),
+            new Library("ASM", "org.ow2.asm:asm-commons", "org.objectweb.asm.commons.Remapper", "9.8"),
             guava());
 
     /** For TCP between real threads. */

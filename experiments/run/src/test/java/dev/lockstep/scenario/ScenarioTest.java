@@ -3,19 +3,13 @@ package dev.lockstep.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.networknt.schema.JsonSchema;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion;
-import com.networknt.schema.ValidationMessage;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.network.NetworkConfig;
 import dev.lockstep.network.Topology;
 import dev.lockstep.raft.RaftOptions;
-import dev.lockstep.scenario.settings.ScenarioSchema;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.ForAll;
@@ -27,9 +21,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ScenarioTest {
-
-    private static final JsonSchema SCHEMA =
-            JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012).getSchema(ScenarioSchema.create());
 
     @Tag("ci")
     @Property(tries = 200, edgeCases = EdgeCasesMode.NONE, seed = "1")
@@ -255,8 +246,8 @@ class ScenarioTest {
                 .hasMessage("protocol=paxos must be one of: " + Protocols.names());
     }
 
-    private static Set<ValidationMessage> validate(String yaml) {
-        return SCHEMA.validate(LockstepMapper.yaml().readTree(yaml));
+    private static List<String> validate(String yaml) {
+        return SchemaErrors.of(LockstepMapper.yaml().readTree(yaml));
     }
 
     @Test
