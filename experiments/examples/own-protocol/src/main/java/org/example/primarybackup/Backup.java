@@ -25,12 +25,11 @@ final class Backup implements Role {
 
     @Override
     public void receive(NodeContext context, int from, Message message) {
-        if (message instanceof Request) {
-            context.send(from, new Redirect(replica.view()));
-        } else if (message instanceof Update update && update.view() == replica.view()) {
-            onUpdate(context, from, update);
-        } else if (message instanceof Heartbeat heartbeat && heartbeat.view() == replica.view()) {
-            onHeartbeat(context, from, heartbeat);
+        switch (message) {
+            case Request _ -> context.send(from, new Redirect(replica.view()));
+            case Update update when update.view() == replica.view() -> onUpdate(context, from, update);
+            case Heartbeat heartbeat when heartbeat.view() == replica.view() -> onHeartbeat(context, from, heartbeat);
+            default -> {}
         }
     }
 

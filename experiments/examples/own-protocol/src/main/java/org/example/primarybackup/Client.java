@@ -36,12 +36,11 @@ final class Client implements Node {
 
     @Override
     public void receive(NodeContext context, int from, Message message) {
-        if (message instanceof Invoke invoke) {
-            onInvoke(context, invoke);
-        } else if (message instanceof Answer answer) {
-            onAnswer(context, from, answer);
-        } else if (message instanceof Redirect redirect) {
-            onRedirect(context, redirect);
+        switch (message) {
+            case Invoke invoke -> onInvoke(context, invoke);
+            case Answer answer -> onAnswer(context, from, answer);
+            case Redirect redirect -> onRedirect(context, redirect);
+            default -> {}
         }
     }
 

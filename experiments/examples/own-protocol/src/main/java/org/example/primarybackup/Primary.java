@@ -62,14 +62,15 @@ final class Primary implements Role {
 
     @Override
     public void receive(NodeContext context, int from, Message message) {
-        if (message instanceof Request request) {
-            onRequest(context, from, request);
-        } else if (message instanceof Confirm confirm && confirm.view() == replica.view()) {
-            onConfirm(context, from, confirm);
-        } else if (message instanceof Join join) {
-            // Wait for this backup from now on, and discard the acknowledgements of its previous incarnation.
-            backups.put(from, new BackupProgress(context));
-            sendCopy(context, from, join.ticket());
+        switch (message) {
+            case Request request -> onRequest(context, from, request);
+            case Confirm confirm when confirm.view() == replica.view() -> onConfirm(context, from, confirm);
+            case Join join -> {
+                // Wait for this backup from now on, and discard the acknowledgements of its previous incarnation.
+                backups.put(from, new BackupProgress(context));
+                sendCopy(context, from, join.ticket());
+            }
+            default -> {}
         }
     }
 

@@ -82,21 +82,19 @@ final class Table {
     }
 
     private Outcome execute(KeyValueOperation operation) {
-        if (operation instanceof Put put) {
-            values.put(put.key(), put.value());
-        } else if (operation instanceof Append append) {
-            values.merge(append.key(), append.value(), Value::append);
-        } else if (operation instanceof Delete delete) {
-            values.remove(delete.key());
-        } else if (operation instanceof CompareAndSet compareAndSet) {
-            Value found = values.get(compareAndSet.key());
-            boolean matches = Objects.equals(found, compareAndSet.expected());
-            if (matches) {
-                values.put(compareAndSet.key(), compareAndSet.update());
+        switch (operation) {
+            case Put put -> values.put(put.key(), put.value());
+            case Append append -> values.merge(append.key(), append.value(), Value::append);
+            case Delete delete -> values.remove(delete.key());
+            case CompareAndSet compareAndSet -> {
+                Value found = values.get(compareAndSet.key());
+                boolean matches = Objects.equals(found, compareAndSet.expected());
+                if (matches) {
+                    values.put(compareAndSet.key(), compareAndSet.update());
+                }
+                return new Outcome(matches, found);
             }
-            return new Outcome(matches, found);
-        } else {
-            throw new IllegalArgumentException("operation=" + operation + " must be a write");
+            default -> throw new IllegalArgumentException("operation=" + operation + " must be a write");
         }
         return Outcome.DONE;
     }
