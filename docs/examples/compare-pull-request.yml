@@ -24,11 +24,11 @@ jobs:
         run: |
           echo "::error::Set LOCKSTEP_REPOSITORY and LOCKSTEP_COMMIT at the top of this workflow."
           exit 1
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           path: project
           fetch-depth: 2 # the merge commit and its parents
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           repository: ${{ env.LOCKSTEP_REPOSITORY }}
           path: lockstep
@@ -83,7 +83,7 @@ jobs:
           run_at "$GITHUB_SHA^1" "baseline save ../before.json --suite pull-request-suite.yaml"
           run_at "$GITHUB_SHA" "baseline compare ../before.json --tolerance 5% --report ../comparison.html --report ../comparison.md"
       - if: always()
-        uses: actions/upload-artifact@v5
+        uses: actions/upload-artifact@v7
         with:
           name: comparison
           path: |
@@ -100,7 +100,7 @@ jobs:
     permissions:
       pull-requests: write
     steps:
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         continue-on-error: true # a failed build leaves no report
         with:
           name: comparison
