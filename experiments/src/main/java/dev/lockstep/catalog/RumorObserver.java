@@ -38,7 +38,7 @@ final class RumorObserver implements Observer {
             delivered++;
             // a delivery happens after its cycle begins, so use the reported cycle; without synchronous cycles, count
             // elapsed periods
-            count(isSynchronous ? delivery.cycle() : (timeNanos + periodNanos - 1) / periodNanos);
+            count(isSynchronous ? delivery.cycle() : Math.ceilDiv(timeNanos, periodNanos));
         } else if (event instanceof RumorEvent.InterestLost) {
             lost++;
         }

@@ -209,7 +209,7 @@ public final class FaultGenerator {
     /** Samples a duration in whole milliseconds, at least 1 ms, truncated at the heal time. */
     private Duration lasts(KeyedDraw draw, Duration at) {
         double millis = intensity.lasts().nanos().sample(draw.bits("lasts")) / 1e6;
-        Duration drawn = Duration.ofMillis(1 + (long) Math.min(Math.max(0, millis), 1e12));
+        Duration drawn = Duration.ofMillis(1 + (long) Math.clamp(millis, 0, 1e12));
         Duration left = intensity.healAt().minus(at);
         return drawn.compareTo(left) <= 0 ? drawn : left;
     }

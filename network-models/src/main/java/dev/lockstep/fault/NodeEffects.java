@@ -326,7 +326,7 @@ final class NodeEffects {
         for (NodeFault.Clock clock : open.faults(node, NodeFault.Clock.class)) {
             drift += clock.driftPartsPerMillion();
         }
-        host.setClockDrift(node, Math.max(NodeFault.Clock.MIN_DRIFT, Math.min(NodeFault.Clock.MAX_DRIFT, drift)));
+        host.setClockDrift(node, Math.clamp(drift, NodeFault.Clock.MIN_DRIFT, NodeFault.Clock.MAX_DRIFT));
     }
 
     private void step(int node, Duration step) {

@@ -44,7 +44,7 @@ public record NetworkCut(int count, IntUnaryOperator partOf, long lookaheadNanos
             return byRegion(regions, cluster, maxParts, delays);
         }
         int count = Math.min(maxParts, cluster.replicas());
-        int size = (cluster.replicas() + count - 1) / count;
+        int size = Math.ceilDiv(cluster.replicas(), count);
         return new NetworkCut(
                 count,
                 node -> cluster.isReplica(node) ? node / size : 0,

@@ -99,7 +99,7 @@ public final class AnsweredRequests {
         long width = lanes.width(part.level());
         int from = (int) Math.min(lanes.count(), part.index() * width);
         int to = (int) Math.min(lanes.count(), from + width);
-        Page[] changed = Arrays.copyOf(pages, Math.max(pages.length, (to + PAGE - 1) / PAGE));
+        Page[] changed = Arrays.copyOf(pages, Math.max(pages.length, Math.ceilDiv(to, PAGE)));
         Arrays.fill(changed, pages.length, changed.length, EMPTY_PAGE);
         for (int first = from - from % PAGE; first < to; first += PAGE) {
             @Nullable Answer[] answers = changed[first / PAGE].answers.clone();

@@ -65,7 +65,7 @@ final class ClientTable {
             Arrays.fill(timestamps, old, capacity, NEVER);
             outcomes = Arrays.copyOf(outcomes, capacity);
             hashes = Arrays.copyOf(hashes, capacity);
-            pages = Arrays.copyOf(pages, (capacity + PAGE - 1) / PAGE);
+            pages = Arrays.copyOf(pages, Math.ceilDiv(capacity, PAGE));
         }
         set(index, timestamp, outcome, outcomeDigest);
     }

@@ -31,7 +31,7 @@ record RecoveryPoint(int incarnation, long view, long sequence, long point) {
     /** Returns the first checkpoint at or above the high watermark: {@code stable + ceil(L / K) * K}. */
     static long bound(long stable, LogOptions log) {
         long interval = log.checkpointInterval();
-        return stable + (log.watermarkDistance() + interval - 1) / interval * interval;
+        return stable + Math.ceilDiv(log.watermarkDistance(), interval) * interval;
     }
 
     /** Encodes this recovery point as the result of a request. */

@@ -125,7 +125,7 @@ final class ViewTimer {
         running = true;
         expired = false;
         awaited = pool.oldest();
-        int doublings = Math.min(MAX_DOUBLINGS, Math.max(0, consecutiveTimeouts - 1));
+        int doublings = Math.clamp(consecutiveTimeouts - 1, 0, MAX_DOUBLINGS);
         long nanos = timeoutNanos << doublings;
         context.setTimer(PbftTimer.VIEW_CHANGE, nanos);
         context.setTimer(PbftTimer.OVERDUE, nanos / 2);

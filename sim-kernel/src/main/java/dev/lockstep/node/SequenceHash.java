@@ -38,7 +38,7 @@ final class SequenceHash {
 
     static {
         for (int sizeClass = 0; sizeClass < SIZE_CLASSES; sizeClass++) {
-            TABLES[sizeClass] = new Entry[Math.max(1, Math.min(MAX_SLOTS, TABLE_BYTES >> (sizeClass + 1)))];
+            TABLES[sizeClass] = new Entry[Math.clamp(TABLE_BYTES >> (sizeClass + 1), 1, MAX_SLOTS)];
         }
     }
 

@@ -26,10 +26,7 @@ public record GarbageUse(
     public enum Source {
         /** JDK Flight Recorder events, one per collection and one per pause. */
         FLIGHT_RECORDER,
-        /**
-         * The platform MXBeans, which have millisecond resolution. G1's beans do not count its concurrent cycles, and
-         * count the pauses within them only since JDK 20.
-         */
+        /** The platform MXBeans, which have millisecond resolution. G1's beans count the pauses of its concurrent cycles, but not the cycles. */
         PLATFORM_BEANS
     }
 }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Measures garbage collection through the collectors' MXBeans. Only a bean's name reveals what it counts. ZGC and
  * Shenandoah have one bean for concurrent cycles, whose time is not pause time, and one for the pauses within them.
- * Since JDK 20, G1 has a bean for the pauses of its concurrent cycles. Every other bean counts stop-the-world
+ * G1 has a bean for the pauses of its concurrent cycles. Every other bean counts stop-the-world
  * collections.
  */
 final class MxBeanGcMeter implements GcMeter {

@@ -40,7 +40,8 @@ final class NodeThreads {
         }
         List<String> names = List.of(PREFIX + "node-" + node);
         return kind instanceof Threads.Virtual
-                ? add(new WorkerGroup(names, VirtualThreads.named(names.get(0))))
+                ? add(new WorkerGroup(
+                        names, Thread.ofVirtual().name(names.getFirst()).factory()))
                 : group(names);
     }
 

@@ -32,7 +32,7 @@ public record ThreadUse(@Nullable Long cpuNanos, @Nullable Long allocatedBytes) 
     public static ThreadUse of(Thread thread) {
         return BEAN == null
                 ? UNKNOWN
-                : of(BEAN.getThreadCpuTime(thread.getId()), BEAN.getThreadAllocatedBytes(thread.getId()));
+                : of(BEAN.getThreadCpuTime(thread.threadId()), BEAN.getThreadAllocatedBytes(thread.threadId()));
     }
 
     /** Returns the total usage of platform threads since they started. */
@@ -67,7 +67,7 @@ public record ThreadUse(@Nullable Long cpuNanos, @Nullable Long allocatedBytes) 
     static long currentAllocatedBytes() {
         return BEAN == null
                 ? -1
-                : BEAN.getThreadAllocatedBytes(Thread.currentThread().getId());
+                : BEAN.getThreadAllocatedBytes(Thread.currentThread().threadId());
     }
 
     /** Returns the usage since an earlier reading. */

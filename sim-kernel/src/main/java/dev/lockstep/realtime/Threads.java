@@ -38,22 +38,13 @@ public sealed interface Threads {
     /** One virtual thread per replica. The CPU time of virtual threads cannot be measured. */
     record Virtual() implements Threads {
 
-        /** Checks that this JVM supports virtual threads. */
-        public Virtual {
-            VirtualThreads.requireAvailable();
-        }
-
         @Override
         public String toString() {
             return "a virtual thread per replica";
         }
     }
 
-    /**
-     * Returns the model with one virtual thread per replica.
-     *
-     * @throws IllegalArgumentException if this JVM is older than Java 21
-     */
+    /** Returns the model with one virtual thread per replica. */
     static Threads virtual() {
         return new Virtual();
     }

@@ -42,10 +42,7 @@ class RealTimeHostTest {
     }
 
     static List<Threads> threads() {
-        Stream<Threads> everywhere = Stream.of(Threads.perReplica(), Threads.pool(1), Threads.pool(2));
-        boolean isVirtual = Runtime.version().feature() >= 21;
-        return Stream.concat(everywhere, isVirtual ? Stream.of(Threads.virtual()) : Stream.of())
-                .toList();
+        return List.of(Threads.perReplica(), Threads.pool(1), Threads.pool(2), Threads.virtual());
     }
 
     /** Returns an observer that stops the run once a node has caught a ball with this number. */

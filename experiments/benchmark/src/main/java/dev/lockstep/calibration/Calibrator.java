@@ -1,6 +1,5 @@
 package dev.lockstep.calibration;
 
-import com.google.common.collect.Lists;
 import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
@@ -139,7 +138,7 @@ public final class Calibrator {
         }
         // The lightest load runs last, when JIT compilation interferes least with wake-up latency.
         List<Stage> stages = new ArrayList<>();
-        for (int clients : Lists.reverse(CLIENTS)) {
+        for (int clients : CLIENTS.reversed()) {
             progress.accept("thread CPU time, with " + clients + (clients == 1 ? " client" : " clients"));
             stages.add(0, stage(clients, "100B", null));
         }

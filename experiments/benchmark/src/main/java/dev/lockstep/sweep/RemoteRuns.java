@@ -55,7 +55,7 @@ public final class RemoteRuns implements RunExecutor {
 
     @Override
     public int batchSize() {
-        return (int) Math.max(1, Math.min(MAX_RUNS, REQUEST_SECONDS / latestSeconds));
+        return (int) Math.clamp(REQUEST_SECONDS / latestSeconds, 1, MAX_RUNS);
     }
 
     @Override

@@ -39,7 +39,7 @@ final class SpaceFillingSample {
     }
 
     static int defaultSize(int parameters) {
-        return Math.min(MAX_SIZE, Math.max(MIN_DEFAULT_SIZE, DEFAULT_PER_PARAMETER * parameters));
+        return Math.clamp(DEFAULT_PER_PARAMETER * parameters, MIN_DEFAULT_SIZE, MAX_SIZE);
     }
 
     /** Returns the fewest measured settings that can test a model. */

@@ -89,6 +89,6 @@ final class VarianceDecomposition {
     }
 
     private double fraction(double part) {
-        return Math.max(0, Math.min(1, part / variance));
+        return Math.clamp(part / variance, 0, 1);
     }
 }

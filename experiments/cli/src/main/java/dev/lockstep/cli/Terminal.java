@@ -77,17 +77,9 @@ public record Terminal(PrintStream out, PrintStream err, boolean isInteractive, 
         }
     }
 
-    @SuppressWarnings("SystemConsoleNull") // isTerminal is called by reflection
+    @SuppressWarnings("SystemConsoleNull") // the default provider has no console for redirected streams
     private static boolean isConsole() {
         Console console = System.console();
-        if (console == null) {
-            return false;
-        }
-        try {
-            // JDK 22 and later can return a console for redirected streams
-            return (Boolean) Console.class.getMethod("isTerminal").invoke(console);
-        } catch (ReflectiveOperationException olderJdk) {
-            return true;
-        }
+        return console != null && console.isTerminal();
     }
 }

@@ -176,7 +176,7 @@ final class Watch {
                 status("an input changed; waiting for the current run to stop");
             }
             if (polls >= STUCK_POLLS) {
-                run.stopStuckThreads();
+                run.interruptStuckThreads();
             }
             ticker.await(run);
         }

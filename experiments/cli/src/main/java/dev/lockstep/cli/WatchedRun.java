@@ -95,19 +95,14 @@ final class WatchedRun {
     }
 
     /**
-     * Stops the threads of an abandoned run that are stuck in added classes, such as a node in an endless loop. That can
-     * corrupt only this run and its classes, which are discarded.
+     * Interrupts the threads of an abandoned run that are stuck in added classes. If one ignores that, as in an endless
+     * loop, the callback watchdog reports the run as lost.
      */
-    void stopStuckThreads() {
+    void interruptStuckThreads() {
         Thread[] all = new Thread[2 * threads.activeCount() + 1];
         for (Thread thread : Arrays.copyOf(all, threads.enumerate(all))) {
             if (isInAddedCode(thread)) {
                 thread.interrupt();
-                try {
-                    Thread.class.getMethod("stop").invoke(thread);
-                } catch (ReflectiveOperationException unsupportedSinceJava20) {
-                    // the callback watchdog reports the run as lost
-                }
             }
         }
     }

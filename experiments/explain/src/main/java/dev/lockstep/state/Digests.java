@@ -1,7 +1,6 @@
 package dev.lockstep.state;
 
 import com.google.common.collect.Iterators;
-import com.google.common.collect.Lists;
 import com.google.common.collect.Sets;
 import dev.lockstep.node.Message;
 import dev.lockstep.protocol.Operation;
@@ -141,7 +140,7 @@ public final class Digests {
             return !(part instanceof Operation);
         });
         missesByType.put(message.getClass(), holders.isEmpty() && misses >= 0 ? misses + 1 : -1);
-        for (Map.Entry<Long, Object> holder : Lists.reverse(holders)) {
+        for (Map.Entry<Long, Object> holder : holders.reversed()) {
             // a Byzantine node can pair a digest with other content, so trust the digest that the content itself has
             boolean isClaim =
                     holder.getValue() instanceof Record && holder.getValue() instanceof Message && holders.size() > 1;

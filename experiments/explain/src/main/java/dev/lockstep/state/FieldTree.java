@@ -1,7 +1,6 @@
 package dev.lockstep.state;
 
 import com.google.common.collect.Iterables;
-import com.google.common.collect.Lists;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.NodeWrapper;
 import dev.lockstep.protocol.Operation;
@@ -220,7 +219,7 @@ public final class FieldTree {
         while (!pending.isEmpty()) {
             Slot slot = pending.removeLast();
             values.put(slot.path, slot);
-            pending.addAll(Lists.reverse(List.copyOf(slot.children.values())));
+            pending.addAll(List.copyOf(slot.children.values()).reversed());
         }
         return values;
     }

@@ -1,7 +1,6 @@
 package dev.lockstep.story;
 
 import com.google.common.collect.Iterables;
-import com.google.common.collect.Lists;
 import dev.lockstep.fault.FaultEvent;
 import dev.lockstep.node.Envelope;
 import dev.lockstep.node.Message;
@@ -112,7 +111,7 @@ final class CausalSlice {
     /** Starts from the last event of each node of the violation, and from its last major or related protocol events. */
     private void startFromNamedNodes() {
         ViolationScope scope = recording.scope();
-        List<ObservedEvent> latestFirst = Lists.reverse(recording.relevantEvents());
+        List<ObservedEvent> latestFirst = recording.relevantEvents().reversed();
         int distance = -1;
         for (int node : scope.nodes().stream().limit(MAX_DISTANCE).toArray()) {
             Stream<Long> last = graph.backFrom(node, end).stream().limit(1).map(Dispatch::event);
@@ -240,7 +239,7 @@ final class CausalSlice {
 
     /** Returns the first two and the last item, so that repetitions do not fill the slice. */
     private static <T> List<T> ends(List<T> items) {
-        return items.size() <= 3 ? items : List.of(items.get(0), items.get(1), Iterables.getLast(items));
+        return items.size() <= 3 ? items : List.of(items.get(0), items.get(1), items.getLast());
     }
 
     private int penalty(int node) {

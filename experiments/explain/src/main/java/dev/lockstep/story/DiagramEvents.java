@@ -67,7 +67,7 @@ final class DiagramEvents {
         List<String> blocks = new ArrayList<>();
         long remaining = maxBytes;
         int omitted = 0;
-        for (List<Dispatch> events : Lists.reverse(Lists.partition(dispatches, BLOCK))) {
+        for (List<Dispatch> events : Lists.partition(dispatches, BLOCK).reversed()) {
             String block = remaining < 0 ? "" : block(events, required, true);
             remaining -= block.length();
             if (remaining < 0) {
@@ -78,7 +78,7 @@ final class DiagramEvents {
             }
             blocks.add(block);
         }
-        return new Contents(Lists.reverse(blocks), omitted);
+        return new Contents(blocks.reversed(), omitted);
     }
 
     private String block(List<Dispatch> events, Map<Long, String> required, boolean includesOthers) {

@@ -3,7 +3,6 @@ package dev.lockstep.story;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.ListMultimap;
-import com.google.common.collect.Lists;
 import com.google.common.collect.MultimapBuilder;
 import com.google.common.collect.Multimaps;
 import com.google.common.collect.Multiset;
@@ -166,7 +165,7 @@ final class EventGraph {
     /** Returns the events of a node up to and including an event, latest first. */
     List<Dispatch> backFrom(int node, long event) {
         List<Dispatch> all = byNode.get(node);
-        return Lists.reverse(all.subList(0, countBelow(all, Dispatch::event, event + 1)));
+        return all.subList(0, countBelow(all, Dispatch::event, event + 1)).reversed();
     }
 
     /** Returns the protocol events emitted during an event. */

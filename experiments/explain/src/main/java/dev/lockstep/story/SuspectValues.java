@@ -1,6 +1,5 @@
 package dev.lockstep.story;
 
-import com.google.common.collect.Lists;
 import dev.lockstep.protocol.KeyValueOperation;
 import dev.lockstep.protocol.Outcome;
 import dev.lockstep.protocol.Value;
@@ -91,11 +90,12 @@ record SuspectValues(List<Written> values, List<Read> reads) {
 
     /** Returns the values on which the reads disagree, a lost one that the violation names first, then those that they lack, then those that they return. */
     private static Stream<Written> exposedBy(List<Read> reads, Recording recording, ByteTrace trace) {
-        List<Written> latestFirst = Lists.reverse(trace.written().stream()
+        List<Written> latestFirst = trace.written().stream()
                 .filter(written -> written.operation.key().equals(reads.get(0).key()))
                 .filter(written ->
                         written.invocation.timeNanos() <= reads.get(0).timeNanos())
-                .toList());
+                .toList()
+                .reversed();
         List<Written> returned = latestFirst.stream()
                 .filter(written -> reads.stream().anyMatch(read -> returns(read, written)))
                 .toList();

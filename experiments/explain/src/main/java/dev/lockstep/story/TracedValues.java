@@ -1,7 +1,6 @@
 package dev.lockstep.story;
 
 import com.google.common.collect.HashMultiset;
-import com.google.common.collect.Lists;
 import com.google.common.collect.Multiset;
 import com.google.common.primitives.Bytes;
 import com.google.common.primitives.Longs;
@@ -100,7 +99,7 @@ final class TracedValues implements StateRecorder.Tagger {
         Set<Long> involved = new LinkedHashSet<>();
         recording
                 .conflict()
-                .ifPresent(conflict -> Lists.reverse(conflict.shown()).forEach(shown -> involved.add(shown.id())));
+                .ifPresent(conflict -> conflict.shown().reversed().forEach(shown -> involved.add(shown.id())));
         involved.addAll(recording.scope().operations());
         if (!involved.isEmpty() && recording.scope().indexes().size() > 1) {
             // the other indexes are only bounds, such as those of a stale read

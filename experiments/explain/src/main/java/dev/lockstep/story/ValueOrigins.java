@@ -1,7 +1,6 @@
 package dev.lockstep.story;
 
 import com.google.common.collect.Iterables;
-import com.google.common.collect.Lists;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.ReplicaProgress;
 import dev.lockstep.replication.ReplicaEvent;
@@ -132,7 +131,7 @@ final class ValueOrigins {
                         .anyMatch(event -> (values.tags(event.payload()) & command.bit()) != 0)) {
             return end;
         }
-        return Lists.reverse(graph.observed()).stream()
+        return graph.observed().reversed().stream()
                 .filter(event -> event.event() <= end
                         && event.payload() instanceof ClientEvent.Succeeded done
                         && isTraced(done)

@@ -217,9 +217,8 @@ public final class Exploration {
         Scenario failed = capsule.resolvedScenario();
         boolean isExpensive = failed.deployment().capabilities().isExpensive();
         long affordable = SHRINKING_EVENTS / Math.max(1, capsule.violation().event());
-        int mostRuns = isExpensive
-                ? MIN_SHRINKING_RUNS
-                : (int) Math.max(MIN_SHRINKING_RUNS, Math.min(MAX_SHRINKING_RUNS, affordable));
+        int mostRuns =
+                isExpensive ? MIN_SHRINKING_RUNS : (int) Math.clamp(affordable, MIN_SHRINKING_RUNS, MAX_SHRINKING_RUNS);
         Shrinker shrinker = new Shrinker(new ShrinkLimits(mostRuns, shrinkingTime, workers))
                 .boundingFirstRun(true)
                 .showing(progress);

@@ -1,6 +1,5 @@
 package dev.lockstep.results;
 
-import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.Suggestions;
@@ -246,7 +245,9 @@ public final class Reshaping {
                     && NumericAxis.of(
                                     label,
                                     Lists.transform(group, row -> row.labels().get(index)))
-                            .filter(tried -> best.labels().get(index).equals(Iterables.getLast(tried.values())))
+                            .filter(tried -> best.labels()
+                                    .get(index)
+                                    .equals(tried.values().getLast()))
                             .isPresent();
             List<@Nullable Record> values = new ArrayList<>(best.values());
             values.add(place);

@@ -120,7 +120,7 @@ final class TransferLimits {
         }
 
         void fail(int id) {
-            length[id] = Math.min(MAX_BACKOFF_WINDOWS, Math.max(1, 2 * length[id]));
+            length[id] = Math.clamp(2 * length[id], 1, MAX_BACKOFF_WINDOWS);
             until[id] = windows + length[id];
         }
 

@@ -16,7 +16,7 @@ enum TuningMetric {
 
     /** Returns a logarithmic score, so that a difference is a relative gain. Higher is better. */
     double score(TuningPeriod period) {
-        double log = StrictMath.log(Math.max(1 / EXTREME, Math.min(EXTREME, value(period))));
+        double log = StrictMath.log(Math.clamp(value(period), 1 / EXTREME, EXTREME));
         return this == LATENCY ? -log : log;
     }
 

@@ -31,17 +31,10 @@ class GroupObservers<T extends Observer> implements PartitionedObserver {
     /** The observers, indexed by group. */
     final List<T> parts;
 
-    /**
-     * The same observers. Reading a list casts to an interface, and on JDK 17 casts of one class to alternating interfaces
-     * write to a cache line that all threads share (JDK-8180450).
-     */
-    final Observer[] observers;
-
     GroupObservers(GroupIds ids, List<T> parts) {
         this.ids = ids;
         this.faults = new FaultProjection(ids);
         this.parts = parts;
-        this.observers = parts.toArray(new Observer[0]);
     }
 
     @Override
@@ -57,9 +50,9 @@ class GroupObservers<T extends Observer> implements PartitionedObserver {
     @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
         if (node == NO_NODE) {
-            faults.broadcast(event, (seen, group) -> observers[group].observe(timeNanos, node, seen));
+            faults.broadcast(event, (seen, group) -> parts.get(group).observe(timeNanos, node, seen));
         } else {
-            observers[ids.groupOf(node)].observe(timeNanos, ids.within(node), event);
+            parts.get(ids.groupOf(node)).observe(timeNanos, ids.within(node), event);
         }
     }
 
@@ -86,7 +79,7 @@ class GroupObservers<T extends Observer> implements PartitionedObserver {
 
         private void observe(int group, long timeNanos, int node, ProtocolEvent event) {
             try {
-                observers[group].observe(timeNanos, node, event);
+                parts.get(group).observe(timeNanos, node, event);
             } catch (InvariantViolation violation) {
                 throw of(group, violation);
             }

@@ -399,13 +399,13 @@ public final class ClientMeasure implements Observer, PartitionedObserver {
      * @param endNanos the time at which the run ended
      */
     public List<Long> successesPerSecond(long endNanos) {
-        return successes.upTo((endNanos + ONE_SECOND_NANOS - 1) / ONE_SECOND_NANOS);
+        return successes.upTo(Math.ceilDiv(endNanos, ONE_SECOND_NANOS));
     }
 
     /** Like {@link #successesPerSecond}, for invocations. */
     @Internal
     public List<Long> invocationsPerSecond(long endNanos) {
-        return invocations.upTo((endNanos + ONE_SECOND_NANOS - 1) / ONE_SECOND_NANOS);
+        return invocations.upTo(Math.ceilDiv(endNanos, ONE_SECOND_NANOS));
     }
 
     LatencySample total(Access access, Span span) {

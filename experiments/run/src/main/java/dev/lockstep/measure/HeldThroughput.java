@@ -31,7 +31,7 @@ public record HeldThroughput(double perSecond, double variation) {
      * @return the result, or null if the workload spans fewer than two whole seconds
      */
     public static @Nullable HeldThroughput of(List<Long> perSecond, long fromNanos, long untilNanos) {
-        int from = Math.toIntExact((fromNanos + ONE_SECOND_NANOS - 1) / ONE_SECOND_NANOS);
+        int from = Math.toIntExact(Math.ceilDiv(fromNanos, ONE_SECOND_NANOS));
         int until = Math.min(perSecond.size(), Math.toIntExact(untilNanos / ONE_SECOND_NANOS));
         if (until - from < MIN_SECONDS) {
             return null;

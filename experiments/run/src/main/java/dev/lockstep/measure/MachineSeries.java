@@ -54,7 +54,7 @@ public final class MachineSeries {
 
     /** Returns the number of machines that share a row. */
     public static int machinesPerRow(int machines) {
-        return (machines + MAX_ROWS - 1) / MAX_ROWS;
+        return Math.ceilDiv(machines, MAX_ROWS);
     }
 
     /** Finishes the intervals that have ended, given that the source has not changed since the first of them ended. */
@@ -79,7 +79,7 @@ public final class MachineSeries {
 
     private double[] column(long nowNanos, boolean isSample) {
         int perRow = machinesPerRow(machines);
-        double[] column = new double[(machines + perRow - 1) / perRow];
+        double[] column = new double[Math.ceilDiv(machines, perRow)];
         for (int machine = 0; machine < machines; machine++) {
             double value = source.applyAsDouble(machine);
             if (counted != null) {

@@ -32,7 +32,7 @@ record HeapLayout(int headerBytes, int referenceBytes, boolean isModel) {
 
     long objectBytes(long primitiveBytes, long references) {
         long bytes = headerBytes + primitiveBytes + references * referenceBytes;
-        return (bytes + ALIGNMENT - 1) / ALIGNMENT * ALIGNMENT;
+        return Math.ceilDiv(bytes, ALIGNMENT) * ALIGNMENT;
     }
 
     long arrayBytes(long contentBytes) {

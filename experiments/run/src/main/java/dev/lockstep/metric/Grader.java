@@ -53,7 +53,7 @@ public final class Grader {
             return 0;
         }
         double distance = Math.abs(value.orElse(Double.POSITIVE_INFINITY) - bound);
-        return Math.max(MIN_EXCESS, Math.min(MAX_EXCESS, bound == 0 ? distance : distance / Math.abs(bound)));
+        return Math.clamp(bound == 0 ? distance : distance / Math.abs(bound), MIN_EXCESS, MAX_EXCESS);
     }
 
     /** Orients a value or difference so that larger is better. */

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Splitter;
 import com.google.common.collect.Iterables;
-import com.google.common.collect.Lists;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import java.util.List;
@@ -64,7 +63,7 @@ public final class AssignedSettings {
     /** Redacts the value at a path below {@code settings}, as if it were the only one. */
     private static JsonNode ofPart(List<String> path, JsonNode value) {
         JsonNode settings = value;
-        for (String step : Lists.reverse(path)) {
+        for (String step : path.reversed()) {
             settings = step.matches(INDEX)
                     ? NODES.arrayNode().add(settings)
                     : NODES.objectNode().set(step, settings);

@@ -18,6 +18,6 @@ final class ServiceTimes {
     /** Returns the next service time, rounded to the nearest nanosecond so that the mean is unbiased. */
     long next(NodeContext context) {
         double sample = nanos.sample(context.draw(QueuePurpose.SERVICE));
-        return Math.round(Math.min(Math.max(0, sample), MAX_NANOS));
+        return Math.round(Math.clamp(sample, 0, MAX_NANOS));
     }
 }

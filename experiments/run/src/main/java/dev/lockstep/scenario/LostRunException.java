@@ -3,7 +3,7 @@ package dev.lockstep.scenario;
 import dev.lockstep.node.Internal;
 
 /**
- * Reports that a node's callback never returns and its thread cannot be stopped, which is possible since Java 20. The
+ * Reports that a node's callback never returns and its thread cannot be stopped. The
  * stuck thread cannot throw this exception, so it is passed to the uncaught exception handler, which may terminate the
  * process.
  */

@@ -37,7 +37,7 @@ final class SkewedSample {
         double raw = isConstant ? 0 : products / squares;
         // Correct the downward small-sample bias of the estimate.
         double unbiased = isConstant ? 0 : raw + (1 + 3 * Math.max(0, raw)) / count;
-        correlation = Math.max(0, Math.min(MAX_CORRELATION, unbiased));
+        correlation = Math.clamp(unbiased, 0, MAX_CORRELATION);
         double variance = squares / (count - 1);
         skewness = isConstant ? 0 : cubes / Math.pow(variance, 1.5) * count / ((count - 1.0) * (count - 2));
     }

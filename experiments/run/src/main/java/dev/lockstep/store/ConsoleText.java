@@ -53,11 +53,11 @@ public final class ConsoleText {
 
     /** Returns the encoding of a standard stream's console, or UTF-8 for a file or pipe. */
     static Charset consoleCharset(Properties system, String name, boolean isInteractive) {
-        // JDK 17 has a property only for a console. Since JDK 19, other streams report the native encoding.
+        // a stream that is no console reports the native encoding
         String reported = system.getProperty(name + ".encoding", "");
         boolean isConsole = !reported.equals(system.getProperty("native.encoding"))
                 || (isInteractive && reported.equals(system.getProperty("stdout.encoding")));
-        return charset(system.getProperty("sun." + name + ".encoding", isConsole ? reported : ""));
+        return charset(isConsole ? reported : "");
     }
 
     /** Returns UTF-8 for an unknown name, and for ASCII, which the JVM reports if no locale is set. */
@@ -72,8 +72,7 @@ public final class ConsoleText {
 
     /** Returns standard output for the Java API. It uses ASCII symbols unless its encoding is UTF-8. */
     public static PrintStream standardOutput() {
-        String encoding = System.getProperty(
-                "stdout.encoding", System.getProperty("sun.stdout.encoding", System.getProperty("file.encoding", "")));
+        String encoding = System.getProperty("stdout.encoding", "");
         if (encoding.toUpperCase(Locale.ROOT).startsWith("UTF")) {
             return System.out;
         }

@@ -137,7 +137,7 @@ final class ClosedLoopLoad implements ClientLoad {
 
         long think() {
             double nanos = thinkNanos.sample(Mix.key(seed, THINK, client, thinkSamples++, 0));
-            return Math.round(Math.min(Math.max(0, nanos), MAX_THINK_NANOS));
+            return Math.round(Math.clamp(nanos, 0, MAX_THINK_NANOS));
         }
 
         @Override

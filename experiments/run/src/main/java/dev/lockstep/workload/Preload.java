@@ -73,7 +73,7 @@ public record Preload(
         for (Workload phase : load instanceof Phases phases ? phases.phases() : List.of(load)) {
             OperationMix mix = operations(phase);
             // Round up, because every group uses the same number of keys.
-            int count = (mix.keys().count() + groups - 1) / groups * groups;
+            int count = Math.ceilDiv(mix.keys().count(), groups) * groups;
             if (mix.preloaded() != null && mix.valueSize() instanceof ValueSize.Fixed fixed && count > max.count()) {
                 max = InitialRecords.of(count, (int) fixed.size().bytes());
             }

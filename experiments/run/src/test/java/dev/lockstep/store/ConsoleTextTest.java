@@ -32,10 +32,10 @@ class ConsoleTextTest {
 
     @ParameterizedTest
     @CsvSource({
-        "sun.stdout.encoding, cp437, false, IBM437",
-        "sun.stderr.encoding, cp437, false, UTF-8",
-        "sun.stdout.encoding, cp65001, true, UTF-8",
-        "sun.stdout.encoding, ANSI_X3.4-1968, true, UTF-8",
+        "stdout.encoding, cp437, false, IBM437",
+        "stderr.encoding, cp437, false, UTF-8",
+        "stdout.encoding, cp65001, true, UTF-8",
+        "stdout.encoding, ANSI_X3.4-1968, true, UTF-8",
         "stdout.encoding, cp850, false, IBM850",
         "stdout.encoding, Cp1252, false, UTF-8",
         "stdout.encoding, Cp1252, true, windows-1252"

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  *
  * @param capsule the reproduction file
  * @param scenario the scenario as minimal YAML
- * @param test the source of a JUnit 5 regression test
+ * @param test the source of a JUnit regression test
  */
 @Internal
 public record ShrunkFiles(Path capsule, Path scenario, Path test) {

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A generated JUnit 5 test that runs the scenario of a capsule and fails until the bug is fixed. It depends only on the
+ * A generated JUnit test that runs the scenario of a capsule and fails until the bug is fixed. It depends only on the
  * released artifacts and the protocol.
  *
  * @param className the name of the class and its file

@@ -219,7 +219,7 @@ public final class TimeCharts {
         ThroughputBars bars = ThroughputBars.of(result);
         List<Point> worst = new ArrayList<>();
         List<Long> perSecond = result.succeededPerSecond();
-        int secondsPerColumn = (perSecond.size() + MAX_COLUMNS - 1) / MAX_COLUMNS;
+        int secondsPerColumn = Math.ceilDiv(perSecond.size(), MAX_COLUMNS);
         List<Point> points = new ArrayList<>();
         for (int from = 0; from < perSecond.size(); from += secondsPerColumn) {
             int until = Math.min(perSecond.size(), from + secondsPerColumn);

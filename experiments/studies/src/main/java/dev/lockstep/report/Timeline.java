@@ -59,8 +59,8 @@ public final class Timeline {
     private Timeline(ThroughputBars bars, List<Decision> decisions, List<FaultImpact> impacts, boolean wereWritesDown) {
         this.wereWritesDown = wereWritesDown;
         this.seconds = bars.seconds();
-        this.secondsPerColumn = Math.max(1, (seconds + COLUMNS - 1) / COLUMNS);
-        this.columns = (seconds + secondsPerColumn - 1) / secondsPerColumn;
+        this.secondsPerColumn = Math.max(1, Math.ceilDiv(seconds, COLUMNS));
+        this.columns = Math.ceilDiv(seconds, secondsPerColumn);
         this.bars = bars;
         this.decisions = decisions;
         impacts.forEach(impact -> this.impacts.putIfAbsent(impact.fault(), impact));

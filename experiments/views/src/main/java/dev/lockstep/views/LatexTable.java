@@ -73,7 +73,7 @@ final class LatexTable {
         lines.add("\\hline");
         rows.forEach(row -> lines.add(row(row)));
         lines.add("\\hline");
-        double room = (Math.max(COLUMN, Math.min(text, PAGE)) - 2 * PADDING) / FOOTNOTE;
+        double room = (Math.clamp(text, COLUMN, PAGE) - 2 * PADDING) / FOOTNOTE;
         for (String problem : problems) {
             for (String line : wrapped(problem.replace('\n', ' '), BREAK_OF_LEGEND, room)) {
                 lines.add("\\multicolumn{" + columns + "}{l}{\\footnotesize " + escaped(line) + "} \\\\");

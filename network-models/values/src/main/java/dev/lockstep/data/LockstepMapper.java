@@ -212,9 +212,6 @@ public final class LockstepMapper {
         private static <M extends ObjectMapper, B extends MapperBuilder<M, B>> ObjectMapper configure(B builder) {
             return builder.addModule(new ParameterNamesModule())
                     .addModule(new ValueModule())
-                    // Produce the same digits on every JDK. Before JDK 19, some doubles are printed longer than
-                    // necessary.
-                    .enable(StreamWriteFeature.USE_FAST_DOUBLE_WRITER)
                     .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
                     .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
                     // List items and map values are never null.

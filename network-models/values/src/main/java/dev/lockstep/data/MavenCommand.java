@@ -133,7 +133,7 @@ record MavenCommand(List<String> words, @Nullable Path project) {
         if (project != null) {
             builder.directory(project.toFile()).environment().putIfAbsent("MAVEN_BASEDIR", project.toString());
         }
-        // Maven 3.9 puts these before its arguments, and the first value of an option wins
+        // Maven puts these before its arguments, and the first value of an option wins
         builder.environment().computeIfPresent("MAVEN_ARGS", (name, value) -> inherited(value));
         // Maven exits before the optimizing compiler pays off
         builder.environment().merge("MAVEN_OPTS", "-XX:TieredStopAtLevel=1", (users, ours) -> ours + " " + users);

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /**
  * Resolves Maven coordinates by running the user's {@code mvn} on a generated POM, so that the user's mirrors,
  * credentials, local repository and offline mode apply. Results are cached in memory and, except for snapshots, on
- * disk. One resolution runs at a time, also across processes, because Maven 3.8 does not lock its local repository.
+ * disk. One resolution runs at a time, also across processes, so that processes that start together run Maven once.
  */
 final class MavenResolver {
     static final MavenResolver USER = new MavenResolver(MavenCommand::ofUser, userCache());

@@ -21,7 +21,7 @@ record RumorFeedback(RumorBatch rumors, BitSet needed) {
     }
 
     int wireBytes() {
-        return ID_BYTES * rumors.size() + (rumors.size() + Byte.SIZE - 1) / Byte.SIZE;
+        return ID_BYTES * rumors.size() + Math.ceilDiv(rumors.size(), Byte.SIZE);
     }
 
     void addTo(ContentHash hash) {

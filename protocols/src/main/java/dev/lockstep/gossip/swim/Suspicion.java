@@ -4,17 +4,12 @@ import static dev.lockstep.node.NodeAssertions.checkAtMost;
 
 import dev.lockstep.gossip.swim.SwimOptions.Lifeguard;
 import java.util.Arrays;
-import java.util.stream.IntStream;
 
 /**
  * The suspicion of one member. With Lifeguard's dynamic suspicion, the timeout falls from {@code maxFactor} times the
  * minimum to the minimum, logarithmically in the number of independent confirmations.
  */
 final class Suspicion {
-
-    /** Precomputed for common witness counts, because {@code StrictMath.log} is a native call on JDK 17. */
-    private static final double[] LOGARITHMS =
-            IntStream.range(0, 16).mapToDouble(StrictMath::log).toArray();
 
     private final int member;
     private final long startNanos;
@@ -90,12 +85,8 @@ final class Suspicion {
         if (witnesses.length == 1) {
             return startNanos + minTimeoutNanos;
         }
-        double progress = log(witnessCount) / log(witnesses.length);
+        double progress = StrictMath.log(witnessCount) / StrictMath.log(witnesses.length);
         return startNanos
                 + Math.max(minTimeoutNanos, (long) (maxTimeoutNanos - (maxTimeoutNanos - minTimeoutNanos) * progress));
-    }
-
-    private static double log(int count) {
-        return count < LOGARITHMS.length ? LOGARITHMS[count] : StrictMath.log(count);
     }
 }

@@ -72,7 +72,7 @@ public final class ViewChangeBackoff implements Invariant {
         if (event instanceof PbftEvent.ViewChangeTaken taken) {
             replica.requestedViews[taken.sender()] = taken.view();
         } else if (event instanceof PbftEvent.ViewChangeStarted started) {
-            long minNanos = timeoutNanos << Math.min(MAX_DOUBLINGS, Math.max(0, replica.consecutiveTimeouts - 1));
+            long minNanos = timeoutNanos << Math.clamp(replica.consecutiveTimeouts - 1, 0, MAX_DOUBLINGS);
             long waited = timeNanos - replica.lastNanos;
             boolean isOwnTimeout = replica.isOwnTimeout(started.view());
             viewChanges += replica.consecutiveTimeouts > 0 && isOwnTimeout ? 1 : 0;

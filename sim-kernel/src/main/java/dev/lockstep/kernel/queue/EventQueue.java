@@ -210,7 +210,7 @@ public final class EventQueue {
     /** Moves the current bucket's events within a window to a finer rung. Later events stay in the bucket. */
     private void spread(Rung rung, int head, int tail) {
         long last = windowLastNanos(rung.bucketLastNanos(), stats.percentileNanos(head, tail));
-        int buckets = Math.max(MINIMUM_BUCKETS, Math.min(MAXIMUM_BUCKETS, stats.count / EVENTS_PER_BUCKET));
+        int buckets = Math.clamp(stats.count / EVENTS_PER_BUCKET, MINIMUM_BUCKETS, MAXIMUM_BUCKETS);
         rung.take();
         Rung child = openChild(stats.firstNanos, last, buckets);
         int chunk = head;

@@ -91,7 +91,7 @@ final class FitProblem {
 
     private Parameters parameters(RealVector variables) {
         return Parameters.of(parameter -> {
-            double variable = Math.max(-MAX_VARIABLE, Math.min(MAX_VARIABLE, variables.getEntry(parameter.ordinal())));
+            double variable = Math.clamp(variables.getEntry(parameter.ordinal()), -MAX_VARIABLE, MAX_VARIABLE);
             return floors.get(parameter) + excess(estimates, parameter) * StrictMath.exp(variable);
         });
     }

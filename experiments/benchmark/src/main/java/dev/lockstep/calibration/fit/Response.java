@@ -23,7 +23,7 @@ record Response(double fixed, Parameters slopes) {
                 return 0;
             }
             double elasticity = (before / throughput.applyAsDouble(origin.scaled(parameter, 1 + STEP)) - 1) / STEP;
-            return Math.max(0, Math.min(1, elasticity)) / origin.get(parameter);
+            return Math.clamp(elasticity, 0, 1) / origin.get(parameter);
         });
         return new Response(Math.max(0, 1 - new Response(0, slopes).time(origin)), slopes);
     }

@@ -31,7 +31,7 @@ final class ThroughputMeter implements Observer {
         boolean isIrregular = benchmark.operation() == Operation.MIXED
                 || (benchmark.isConcurrent() && benchmark.writes() && !benchmark.hasLargeValues());
         int least = isIrregular ? MIN_IRREGULAR_ROUND : MIN_ROUND;
-        round = (least + benchmark.clients() - 1) / benchmark.clients() * benchmark.clients();
+        round = Math.ceilDiv(least, benchmark.clients()) * benchmark.clients();
     }
 
     int neededOperations() {

@@ -24,7 +24,7 @@ final class MachineryOptions {
 
     @Option(
             names = "--virtual-threads",
-            description = "Use one virtual thread per replica, for hundreds of replicas or more. Requires Java 21.")
+            description = "Use one virtual thread per replica, for hundreds of replicas or more.")
     private boolean virtual;
 
     @Mixin

@@ -31,7 +31,7 @@ public record DefaultSize(int groups) {
     }
 
     public int clients() {
-        return (MIN_CLIENTS + divisor() - 1) / divisor() * divisor();
+        return Math.ceilDiv(MIN_CLIENTS, divisor()) * divisor();
     }
 
     /** Returns the number of groups that the size fits. */

@@ -1,7 +1,5 @@
 package dev.lockstep.scenario.engine;
 
-import com.google.common.collect.Lists;
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
@@ -13,7 +11,6 @@ import java.lang.management.ThreadMXBean;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -43,11 +40,8 @@ final class CallbackWatchdog implements AutoCloseable {
     private static final ScheduledExecutorService TIMER = timer();
     private static final Duration DEFAULT_BUDGET = Duration.ofMinutes(1);
     private static final int POLLS_PER_BUDGET = 50;
-    /** The number of attempts to abort a callback that has exceeded its budget. */
+    /** The number of attempts to interrupt a callback that has exceeded its budget. */
     private static final int ATTEMPTS = 8;
-    /** The first attempts only interrupt the thread, which suffices if it is blocked. */
-    private static final int INTERRUPTS = 3;
-
     /** The least time between attempts. However small the budget is, a thread needs a core to respond to one. */
     private static final long MIN_ATTEMPT_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
@@ -73,7 +67,7 @@ final class CallbackWatchdog implements AutoCloseable {
         Sampler JVM = new Sampler() {};
 
         default long cpuNanos(Thread thread) {
-            return THREADS.getThreadCpuTime(thread.getId());
+            return THREADS.getThreadCpuTime(thread.threadId());
         }
 
         default Thread.State state(Thread thread) {
@@ -129,8 +123,7 @@ final class CallbackWatchdog implements AutoCloseable {
      * Starts to watch the callbacks that the calling thread executes.
      *
      * @param budget the real time allowed for one callback
-     * @param onStuck called if a callback cannot be aborted. Since Java 20 that is the case unless it responds to an
-     *     interrupt
+     * @param onStuck called if a callback does not respond to interrupts
      */
     static CallbackWatchdog start(Callbacks callbacks, Duration budget, Consumer<InvariantViolation> onStuck) {
         return start(callbacks, budget, onStuck, Sampler.JVM);
@@ -171,11 +164,7 @@ final class CallbackWatchdog implements AutoCloseable {
      */
     private static ScheduledExecutorService timer() {
         ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(
-                1,
-                new ThreadFactoryBuilder()
-                        .setDaemon(true)
-                        .setNameFormat("lockstep-callback-watch")
-                        .build());
+                1, Thread.ofPlatform().daemon().name("lockstep-callback-watch").factory());
         timer.setRemoveOnCancelPolicy(true);
         timer.setKeepAliveTime(250, TimeUnit.MILLISECONDS);
         timer.allowCoreThreadTimeOut(true);
@@ -240,7 +229,7 @@ final class CallbackWatchdog implements AutoCloseable {
 
     private void chargeFor(Thread worker) {
         long nanos = sampler.cpuNanos(worker);
-        Long before = workerCpuNanos.put(worker.getId(), nanos);
+        Long before = workerCpuNanos.put(worker.threadId(), nanos);
         delegatedNanos += before == null ? 0 : Math.max(0, nanos - before);
         // a worker that waits for input is runnable, and uses no CPU time
         waitedNanos +=
@@ -254,31 +243,17 @@ final class CallbackWatchdog implements AutoCloseable {
             violation = reported;
         }
         if (attempts < ATTEMPTS) {
-            stop(attempts >= INTERRUPTS);
+            interrupt();
         } else if (attempts == ATTEMPTS) {
             onStuck.accept(reported);
         }
         attempts++;
     }
 
-    /**
-     * Aborts the callback, unless it has returned in the meantime.
-     *
-     * @param force whether to use {@code Thread.stop}. That can leave only this run in an inconsistent state, and the
-     *     run is over
-     */
-    private synchronized void stop(boolean force) {
-        if (isClosed || callbacks.runningOn(thread) == null) {
-            return;
-        }
-        if (!force) {
+    /** Interrupts the callback, unless it has returned in the meantime. */
+    private synchronized void interrupt() {
+        if (!isClosed && callbacks.runningOn(thread) != null) {
             thread.interrupt();
-            return;
-        }
-        try {
-            Thread.class.getMethod("stop").invoke(thread);
-        } catch (ReflectiveOperationException unsupportedSinceJava20) {
-            // after the last attempt, the run is reported as lost
         }
     }
 
@@ -291,7 +266,9 @@ final class CallbackWatchdog implements AutoCloseable {
             caller++;
         }
         return callbacks.abort(
-                call, frames.get(caller).getMethodName(), Lists.reverse(frames.subList(caller + 1, frames.size())));
+                call,
+                frames.get(caller).getMethodName(),
+                frames.subList(caller + 1, frames.size()).reversed());
     }
 
     private boolean isCaller(SimulationHooks.Running call, StackTraceElement frame) {
@@ -299,9 +276,7 @@ final class CallbackWatchdog implements AutoCloseable {
     }
 
     private static List<StackTraceElement> outermostFirst(StackTraceElement[] frames) {
-        List<StackTraceElement> reversed = new ArrayList<>(Arrays.asList(frames));
-        Collections.reverse(reversed);
-        return reversed;
+        return new ArrayList<>(Arrays.asList(frames).reversed());
     }
 
     /** Returns the common prefix of two stacks that are ordered outermost first. */

@@ -86,7 +86,7 @@ final class SpareCore {
     }
 
     private double longerPause() {
-        return Math.min(MAX_PAUSE_SECONDS, Math.max(INTERVAL_SECONDS, 2 * pauseSeconds));
+        return Math.clamp(2 * pauseSeconds, INTERVAL_SECONDS, MAX_PAUSE_SECONDS);
     }
 
     private record JvmClocks(StopWatch watch, DoubleSupplier workerSeconds) implements Clocks {

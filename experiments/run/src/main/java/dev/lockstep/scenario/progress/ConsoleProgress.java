@@ -270,7 +270,7 @@ public final class ConsoleProgress implements ProgressListener, AutoCloseable {
             isDrawn = true;
             out.print(ERASE_LINE + Ascii.truncate(task + ", " + line, TERMINAL_WIDTH, "..."));
         } else {
-            dueNanos = elapsedNanos + Math.min(MAX_INTERVAL_NANOS, Math.max(MIN_INTERVAL_NANOS, elapsedNanos / 4));
+            dueNanos = elapsedNanos + Math.clamp(elapsedNanos / 4, MIN_INTERVAL_NANOS, MAX_INTERVAL_NANOS);
             out.println("lockstep: " + task + ", " + line);
         }
         out.flush();

@@ -52,7 +52,7 @@ public final class TimingValidity {
         double utilization = (Objects.requireNonNullElse(jvm.processCpuNanos(), 0L) / nanos + childCores) / cores;
         double occupied = cores == 1 ? utilization : utilization * utilization;
         return ImmutableMap.of(
-                ResourceValues.DELAYED, Math.max(0, Math.min(1, delayed)),
+                ResourceValues.DELAYED, Math.clamp(delayed, 0, 1),
                 ResourceValues.DELAYED_BY_OTHERS, Math.max(0, Math.min(1, delayed) - occupied));
     }
 

@@ -49,6 +49,6 @@ final class ThreadTimes {
 
     /** Work is charged in full when it begins, so an interval can get more than its length. */
     private double utilization(int replica, int thread, double elapsedNanos) {
-        return Math.max(0, Math.min(1, nanos[replica * threads + thread] / Math.max(1, elapsedNanos)));
+        return Math.clamp(nanos[replica * threads + thread] / Math.max(1, elapsedNanos), 0, 1);
     }
 }

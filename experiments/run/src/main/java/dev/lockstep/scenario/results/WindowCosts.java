@@ -195,7 +195,7 @@ public final class WindowCosts {
 
         /** Work is charged in full when it begins, so an interval can get more than its length. */
         private double fraction(double busyNanos) {
-            return Math.max(0, Math.min(1, busyNanos / nanos));
+            return Math.clamp(busyNanos / nanos, 0, 1);
         }
     }
 }

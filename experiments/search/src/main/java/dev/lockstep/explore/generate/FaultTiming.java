@@ -41,7 +41,7 @@ public record FaultTiming(
     /** Returns the largest factor by which a node may be slowed down. */
     double maxSlowdown(int replicas) {
         double stepNanos = Math.max(syncNanos, messageNanos * replicas);
-        return Math.max(2, Math.min(MAX_SLOWDOWN, Math.floor(LONGEST_STEP_NANOS / stepNanos)));
+        return Math.clamp(Math.floor(LONGEST_STEP_NANOS / stepNanos), 2, MAX_SLOWDOWN);
     }
 
     /** Returns a uniformly distributed time between {@code from} and the healing. */

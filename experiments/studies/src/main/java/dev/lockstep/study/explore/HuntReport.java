@@ -78,7 +78,7 @@ public record HuntReport(Hunt hunt, List<Prey> prey) {
      * The artifacts that accompany the capsule of a failure.
      *
      * @param scenario a short scenario file for the run
-     * @param test the source of a JUnit 5 test that fails in the same way
+     * @param test the source of a JUnit test that fails in the same way
      * @param picture the space-time diagram; null if the exploration was stopped before writing it
      * @param story the end of the causal trace; null if the exploration was stopped before computing it
      */

@@ -1,6 +1,5 @@
 package dev.lockstep.study.scorecard;
 
-import com.google.common.collect.Lists;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.scorecard.Criterion;
 import dev.lockstep.scorecard.Disruption;
@@ -55,7 +54,7 @@ final class TradeOffs {
 
     private String throughput() {
         Criterion peak = Criterion.THROUGHPUT;
-        List<Column> ranked = Lists.reverse(ranked(peak));
+        List<Column> ranked = ranked(peak).reversed();
         List<Column> unsaturated = ranked.stream()
                 .filter(column -> column.score(peak).isLowerBound())
                 .toList();

@@ -87,8 +87,7 @@ public final class DistributionPlot {
                 ? "request"
                 : table.labels().contains(Frame.FROM) ? "period" : "run";
         Map<List<String>, List<Frame.Row>> groups = table.groupsWithout(POOLED);
-        double coarseness =
-                Math.min(MAX_COARSENESS, Math.max(1, groups.size() * x.metrics().size() / FINE_CURVES));
+        double coarseness = Math.clamp(groups.size() * x.metrics().size() / FINE_CURVES, 1, MAX_COARSENESS);
         FrameNames names = new FrameNames(table);
         List<Series> series = new ArrayList<>();
         List<String> notes = new ArrayList<>();

@@ -150,7 +150,7 @@ final class MeanPlot {
 
     /** Returns the labels with several values, the last first. */
     private static Stream<String> varying(Frame means) {
-        return Lists.reverse(means.labels()).stream()
+        return means.labels().reversed().stream()
                 .filter(label -> means.valuesOf(label).size() > 1);
     }
 
