@@ -5,8 +5,7 @@
   <version>1.0</version>
   <properties>
     <lockstep.version>0.1.0-SNAPSHOT</lockstep.version>
-    <maven.compiler.source>17</maven.compiler.source>
-    <maven.compiler.target>17</maven.compiler.target>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- Kafka's code is mostly cold, so the optimizing compiler costs more than it gains. -->
     <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</argLine>
@@ -16,12 +15,11 @@
     <dependency><groupId>dev.lockstep</groupId><artifactId>application</artifactId><version>${lockstep.version}</version></dependency>
     <dependency><groupId>dev.lockstep</groupId><artifactId>server</artifactId><version>${lockstep.version}</version><scope>test</scope></dependency>
     <dependency><groupId>dev.lockstep</groupId><artifactId>property-tests</artifactId><version>${lockstep.version}</version><scope>test</scope></dependency>
-    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><version>5.14.4</version><scope>test</scope></dependency>
+    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><version>6.1.3</version><scope>test</scope></dependency>
   </dependencies>
   <build>
     <plugins>
-      <!-- The default version of Maven 3.8 silently skips JUnit 5 tests. -->
-      <plugin><artifactId>maven-surefire-plugin</artifactId><version>3.6.1</version></plugin>
+      <plugin><artifactId>maven-surefire-plugin</artifactId><version>3.7.0</version></plugin>
     </plugins>
   </build>
 </project>
