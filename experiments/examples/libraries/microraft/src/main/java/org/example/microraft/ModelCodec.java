@@ -96,35 +96,41 @@ final class ModelCodec implements Codec<Object> {
     }
 
     private void write(Object object, DataOutputStream out) throws IOException {
-        if (object == null) {
-            out.writeByte(NULL);
-        } else if (object instanceof Integer number) {
-            out.writeByte(INT);
-            out.writeInt(number);
-        } else if (object instanceof Long number) {
-            out.writeByte(LONG);
-            out.writeLong(number);
-        } else if (object instanceof Boolean flag) {
-            out.writeByte(BOOLEAN);
-            out.writeBoolean(flag);
-        } else if (object instanceof String text) {
-            out.writeByte(TEXT);
-            out.writeUTF(text);
-        } else if (object instanceof Value value) {
-            out.writeByte(VALUE);
-            out.writeUTF(value.text());
-            out.writeInt(value.sizeBytes());
-        } else if (object instanceof MembershipChangeMode mode) {
-            out.writeByte(MODE);
-            out.writeUTF(mode.name());
-        } else if (object instanceof Collection<?> elements) {
-            out.writeByte(LIST);
-            out.writeInt(elements.size());
-            for (Object element : elements) {
-                write(element, out);
+        switch (object) {
+            case null -> out.writeByte(NULL);
+            case Integer number -> {
+                out.writeByte(INT);
+                out.writeInt(number);
             }
-        } else {
-            writeComposite(object, out);
+            case Long number -> {
+                out.writeByte(LONG);
+                out.writeLong(number);
+            }
+            case Boolean flag -> {
+                out.writeByte(BOOLEAN);
+                out.writeBoolean(flag);
+            }
+            case String text -> {
+                out.writeByte(TEXT);
+                out.writeUTF(text);
+            }
+            case Value value -> {
+                out.writeByte(VALUE);
+                out.writeUTF(value.text());
+                out.writeInt(value.sizeBytes());
+            }
+            case MembershipChangeMode mode -> {
+                out.writeByte(MODE);
+                out.writeUTF(mode.name());
+            }
+            case Collection<?> elements -> {
+                out.writeByte(LIST);
+                out.writeInt(elements.size());
+                for (Object element : elements) {
+                    write(element, out);
+                }
+            }
+            default -> writeComposite(object, out);
         }
     }
 

@@ -25,6 +25,6 @@ final class NodeExecutor implements RaftNodeExecutor {
 
     @Override
     public void schedule(Runnable task, long delay, TimeUnit unit) {
-        var unused = executor.schedule(task, delay, unit);
+        var _ = executor.schedule(task, delay, unit);
     }
 }

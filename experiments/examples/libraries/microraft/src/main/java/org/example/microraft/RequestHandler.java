@@ -63,7 +63,7 @@ final class RequestHandler {
                 ? Query.submit(raft, request.operation(), options.reads())
                 : raft.replicate(new Command.Write(
                         client, request.operationId(), request.firstUnanswered(), request.operation()));
-        var unused = result.whenComplete((ordered, failure) -> services.send(
+        var _ = result.whenComplete((ordered, failure) -> services.send(
                 client,
                 failure == null
                         ? new Answer(request.operationId(), ordered.getResult())
@@ -86,17 +86,13 @@ final class RequestHandler {
     private void onOrder(int administrator, Order order) {
         GroupAction action = order.action();
         Endpoint endpoint = member(action.server());
-        CompletableFuture<?> result;
-        if (action instanceof GroupAction.TransferLeadership) {
-            result = raft.transferLeadership(endpoint);
-        } else if (action instanceof GroupAction.RemoveServer) {
-            result = change(endpoint, MembershipChangeMode.REMOVE_MEMBER);
-        } else if (action instanceof GroupAction.AddLearner) {
-            result = change(endpoint, MembershipChangeMode.ADD_LEARNER);
-        } else {
-            result = change(endpoint, MembershipChangeMode.ADD_OR_PROMOTE_TO_FOLLOWER);
-        }
-        var unused = result.whenComplete((done, failure) -> services.send(
+        CompletableFuture<?> result = switch (action) {
+            case GroupAction.TransferLeadership _ -> raft.transferLeadership(endpoint);
+            case GroupAction.RemoveServer _ -> change(endpoint, MembershipChangeMode.REMOVE_MEMBER);
+            case GroupAction.AddLearner _ -> change(endpoint, MembershipChangeMode.ADD_LEARNER);
+            default -> change(endpoint, MembershipChangeMode.ADD_OR_PROMOTE_TO_FOLLOWER);
+        };
+        var _ = result.whenComplete((_, failure) -> services.send(
                 administrator,
                 failure == null || isInEffect(action, endpoint) ? order.done() : refusal(order, cause(failure))));
     }

@@ -124,7 +124,7 @@ final class Server implements Guest, Transport {
         reportListener = new ReportListener(services, self);
         raft = builder.build();
         requests = new RequestHandler(services, options, raft, self);
-        var unused = raft.start();
+        var _ = raft.start();
     }
 
     /** Returns the members of the initial configuration. */
@@ -158,12 +158,12 @@ final class Server implements Guest, Transport {
         if (isTerminated) {
             scheduleRestart();
         } else {
-            var unused = raft.terminate();
+            var _ = raft.terminate();
         }
     }
 
     private void scheduleRestart() {
-        var unused = services.executor().schedule(this::restart, RESTART_DELAY_MILLIS, TimeUnit.MILLISECONDS);
+        var _ = services.executor().schedule(this::restart, RESTART_DELAY_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /**

@@ -99,7 +99,7 @@ final class Store implements RaftStore {
 
     /** Appends entries. They may follow a gap only after a snapshot from another server has been installed. */
     public void persistLogEntries(List<LogEntry> entries) throws IOException {
-        long index = entries.get(0).getIndex();
+        long index = entries.getFirst().getIndex();
         if (index > disk.end()) {
             disk.truncateBefore(index);
         } else if (index < disk.end()) {
@@ -126,7 +126,7 @@ final class Store implements RaftStore {
         List<String> latest = latestSnapshot();
         if (!latest.isEmpty()) {
             for (String file : disk.files()) {
-                if (file.startsWith(CHUNK) && file.compareTo(latest.get(0)) < 0) {
+                if (file.startsWith(CHUNK) && file.compareTo(latest.getFirst()) < 0) {
                     disk.delete(file);
                 }
             }
@@ -154,7 +154,7 @@ final class Store implements RaftStore {
         if (chunks.isEmpty()) {
             return null;
         }
-        SnapshotChunk first = chunks.get(0);
+        SnapshotChunk first = chunks.getFirst();
         return new DefaultRaftModelFactory()
                 .createSnapshotEntryBuilder()
                 .setIndex(first.getIndex())
@@ -175,7 +175,7 @@ final class Store implements RaftStore {
             }
         }
         for (List<String> files : snapshots.values()) {
-            SnapshotChunk any = (SnapshotChunk) read(files.get(0));
+            SnapshotChunk any = (SnapshotChunk) read(files.getFirst());
             if (files.size() == any.getSnapshotChunkCount()) {
                 return files;
             }

@@ -54,19 +54,17 @@ public final class Server implements ThreadedGuest {
 
     @Override
     public void receive(int from, Message message) throws IOException {
-        if (message instanceof Request request) {
-            clients.serve(from, request).whenComplete((reply, failure) -> {
-                if (failure != null) {
-                    services.abort(failure);
-                }
-                services.send(from, reply);
-            });
-        } else if (message instanceof Order order) {
-            services.send(from, clients.serve(order));
-        } else if (message instanceof Shutdown) {
-            stop();
-        } else {
-            rpc.receive(from, message);
+        switch (message) {
+            case Request request ->
+                clients.serve(from, request).whenComplete((reply, failure) -> {
+                    if (failure != null) {
+                        services.abort(failure);
+                    }
+                    services.send(from, reply);
+                });
+            case Order order -> services.send(from, clients.serve(order));
+            case Shutdown _ -> stop();
+            default -> rpc.receive(from, message);
         }
     }
 

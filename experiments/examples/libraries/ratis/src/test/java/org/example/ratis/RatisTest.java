@@ -54,7 +54,7 @@ class RatisTest {
 
     private static Violation onlyViolation(RunResult result) {
         assertThat(result.violations()).hasSize(1);
-        return result.violations().get(0);
+        return result.violations().getFirst();
     }
 
     private static long measure(RunResult result, String name) {

@@ -54,7 +54,7 @@ final class Server implements ThreadedGuest {
                         .suspicionMult(options.suspicionMult())
                         .syncInterval(Math.toIntExact(options.syncInterval().toMillis())))
                 .gossip(config -> config.gossipInterval(options.gossipInterval().toMillis()))
-                .handler(unused -> new ClusterMessageHandler() {
+                .handler(_ -> new ClusterMessageHandler() {
                     @Override
                     public void onGossip(io.scalecube.cluster.transport.api.Message gossip) {
                         services.emit(new Received(gossip.data()));

@@ -47,7 +47,7 @@ public final class HttpStore implements ServerClient {
 
     @Override
     public void connect(ClientConfig config) {
-        server = URI.create("http://" + config.hosts().get(0) + ":8080/");
+        server = URI.create("http://" + config.hosts().getFirst() + ":8080/");
     }
 
     @Override

@@ -59,7 +59,7 @@ public final class RatisStore implements ServerClient {
         client = RaftClient.newBuilder()
                 .setRaftGroup(GROUP)
                 .setProperties(properties())
-                .setLeaderId(RaftPeerId.valueOf(config.hosts().get(0)))
+                .setLeaderId(RaftPeerId.valueOf(config.hosts().getFirst()))
                 .setRetryPolicy(RetryPolicies.retryUpToMaximumCountWithFixedSleep(
                         30, TimeDuration.valueOf(100, TimeUnit.MILLISECONDS)))
                 .build();

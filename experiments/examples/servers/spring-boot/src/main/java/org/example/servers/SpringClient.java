@@ -10,7 +10,7 @@ public final class SpringClient implements ServerClient {
 
     @Override
     public void connect(ClientConfig config) {
-        rest = RestClient.create("http://" + config.hosts().get(0) + ":8080");
+        rest = RestClient.create("http://" + config.hosts().getFirst() + ":8080");
     }
 
     @Override
