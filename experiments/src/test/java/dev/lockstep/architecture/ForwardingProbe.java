@@ -160,6 +160,7 @@ final class ForwardingProbe {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private Object proxy(TypeToken<?> type) {
         Class<?>[] interfaces = {type.getRawType()};
         return Proxy.newProxyInstance(getClass().getClassLoader(), interfaces, (proxy, method, arguments) -> {

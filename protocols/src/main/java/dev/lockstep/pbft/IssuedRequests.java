@@ -41,6 +41,7 @@ public final class IssuedRequests {
     }
 
     /** Processes an event emitted by the given node. */
+    @SuppressWarnings("ReferenceEquality")
     public void observe(int node, PbftEvent event) {
         if (event == latest) {
             return;

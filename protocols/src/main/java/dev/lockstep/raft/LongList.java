@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Lists with the same {@link PagePool} share equal pages, and copy a shared page before they change it.
  */
+@SuppressWarnings("ReferenceEquality")
 @Internal
 public final class LongList {
 

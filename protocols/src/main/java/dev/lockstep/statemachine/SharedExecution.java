@@ -175,6 +175,7 @@ public final class SharedExecution {
         }
 
         /** Returns the result at an offset, or null if the entry there has a different index or command. */
+        @SuppressWarnings("ReferenceEquality")
         @Nullable
         Result resultOf(int offset, long index, Command command) {
             return offset == offset(index) && (commands[offset] == command || commands[offset].equals(command))

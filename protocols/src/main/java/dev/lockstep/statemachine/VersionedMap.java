@@ -133,6 +133,7 @@ final class VersionedMap<V> {
      * Returns a branch that the current version owns, copying it if necessary, with the deltas of the current write
      * applied.
      */
+    @SuppressWarnings("ReferenceEquality")
     private Branch owned(Branch branch) {
         Branch own = branch.version == version ? branch : new Branch(version, branch);
         own.hash += addedHash;

@@ -66,6 +66,7 @@ final class ByzantineNode implements NodeWrapper {
         correct.timeout(wrapped(context), timer);
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private NodeContext wrapped(NodeContext context) {
         List<Misbehaviour> current = compromises.of(context.id());
         if (current != activeFaults) {

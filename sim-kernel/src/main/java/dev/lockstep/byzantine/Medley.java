@@ -70,6 +70,7 @@ final class Medley implements ByzantineBehaviour {
          * Shows the message to every behaviour in the mixture, so that each stays up to date. Only the chosen one can
          * drop it.
          */
+        @SuppressWarnings("ReferenceEquality")
         @Override
         public boolean onReceive(Outbox outbox, int from, Message message) {
             boolean isAccepted = true;

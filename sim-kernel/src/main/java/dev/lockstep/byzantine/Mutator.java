@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * type from another message, or removed if it is nullable. A scalar takes the value of a field of the same name, or a
  * neighbouring value, in one place or throughout the message.
  */
+@SuppressWarnings("ReferenceEquality")
 final class Mutator {
 
     private static final int ATTEMPTS = 6;

@@ -21,6 +21,7 @@ record Rehasher(MessageSchema schema, int self) {
     }
 
     /** Maps the hash of each changed part to its new one. */
+    @SuppressWarnings("ReferenceEquality")
     private void addChangedHashes(@Nullable Object before, @Nullable Object after, Map<Long, Long> hashes) {
         if (before == null || after == null || before == after) {
             return;

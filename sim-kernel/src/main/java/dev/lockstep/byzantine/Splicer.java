@@ -27,6 +27,7 @@ record Splicer(MessageSchema schema, int self) {
      * Returns a message that takes two or more fields from a record of another type, such as the block and the certificate of a
      * decision; null if no donor has that many.
      */
+    @SuppressWarnings("ReferenceEquality")
     @Nullable
     Message grafted(Message original, List<Record> donors, long bits) {
         return graft(original, donors, bits) instanceof Message message && message != original ? message : null;

@@ -90,6 +90,7 @@ final class RunExecution implements DispatchListener, Observer {
         inFlight.add(new RunState.OnItsWay(from, to, sentNanos, arrivesNanos, message));
     }
 
+    @SuppressWarnings("ReferenceEquality")
     @Override
     public void arrived(long timeNanos, int from, int to, Message message) {
         while (!inFlight.isEmpty() && inFlight.element().arrivesNanos() < timeNanos) {

@@ -65,7 +65,8 @@ final class ShiftedClock {
             add(seconds * ONE_SECOND_NANOS);
         } else if (name.equals("now") && LATER.containsKey(owner) && !descriptor.contains("Clock;")) {
             String method = LATER.get(owner);
-            code.visitLdcInsn(method.equals("plusDays") ? seconds / SECONDS_PER_DAY : seconds);
+            long divisor = method.equals("plusDays") ? SECONDS_PER_DAY : 1;
+            code.visitLdcInsn(seconds / divisor);
             code.visitMethodInsn(Opcodes.INVOKEVIRTUAL, owner, method, "(J)L" + owner + ";", false);
         } else if (owner.equals(CLOCK) && name.startsWith("system")) {
             code.visitLdcInsn(seconds);

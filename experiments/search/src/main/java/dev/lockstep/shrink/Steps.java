@@ -206,6 +206,7 @@ final class Steps {
     }
 
     /** Compares by identity, because two equal steps are still distinct steps. */
+    @SuppressWarnings("ReferenceEquality")
     private static boolean isAmong(List<Step> steps, Object what) {
         return steps.stream().anyMatch(step -> step.what() == what);
     }

@@ -24,6 +24,7 @@ final class ExecutedOperations {
     private Command.@Nullable Execute repeated;
 
     /** Records the operations that an event applies. Repeated calls with the same event have no effect. */
+    @SuppressWarnings("ReferenceEquality")
     void update(RaftEvent event) {
         if (event != latest && event instanceof RaftEvent.EntriesApplied applied) {
             latest = event;

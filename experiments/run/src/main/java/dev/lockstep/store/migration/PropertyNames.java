@@ -134,6 +134,7 @@ final class PropertyNames {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private static boolean isOfJdk(Class<?> type) {
         return type.getClassLoader() == null || type.getClassLoader() == ClassLoader.getPlatformClassLoader();
     }

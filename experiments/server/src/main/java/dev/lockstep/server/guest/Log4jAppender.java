@@ -43,6 +43,7 @@ final class Log4jAppender implements InvocationHandler {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality")
     @Override
     public @Nullable Object invoke(Object proxy, Method method, Object[] arguments)
             throws ReflectiveOperationException {

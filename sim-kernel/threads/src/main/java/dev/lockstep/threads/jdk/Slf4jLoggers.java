@@ -62,6 +62,7 @@ public final class Slf4jLoggers implements InvocationHandler {
         return Proxy.newProxyInstance(loader, new Class<?>[] {loader.loadClass(type)}, handler);
     }
 
+    @SuppressWarnings("ReferenceEquality")
     @Override
     public @Nullable Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
         return switch (method.getName()) {

@@ -39,6 +39,7 @@ public final class BusyWaits {
         Incarnation.current().scheduler().poll(Poll.MEMORY);
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private static boolean closesBusyWait(JumpInsnNode jump, ClassPath path) {
         AbstractInsnNode first = jump.getPrevious();
         for (int i = 0; first != jump.label; i++) {

@@ -78,6 +78,7 @@ public final class JdkMonitors {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private static void enter(MethodHandle monitorOf, Object receiver) {
         Object monitor = monitorOf == LockingMethods.RECEIVER
                 ? receiver

@@ -74,6 +74,7 @@ public class GuestThreadGroup implements GuestThread.UncaughtExceptionHandler {
     /** There is no security manager. */
     public final void checkAccess() {}
 
+    @SuppressWarnings("ReferenceEquality")
     public final boolean parentOf(@Nullable GuestThreadGroup group) {
         return group != null && (group == this || parentOf(group.parent));
     }
@@ -111,6 +112,7 @@ public class GuestThreadGroup implements GuestThread.UncaughtExceptionHandler {
         return ThreadGroup.class.getName() + "[name=" + name + ",maxpri=" + maxPriority + "]";
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private List<GuestThread> threads(boolean recurses) {
         return Incarnation.current().scheduler.threads().stream()
                 .filter(thread -> !thread.isVirtual)

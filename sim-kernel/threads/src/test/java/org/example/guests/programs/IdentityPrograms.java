@@ -227,6 +227,7 @@ public final class IdentityPrograms {
         return results;
     }
 
+    @SuppressWarnings("ReferenceEquality")
     public static Object cyclicTable() throws Exception {
         Map<String, Object> table = new HashMap<>();
         table.put("self", new Object[] {table});

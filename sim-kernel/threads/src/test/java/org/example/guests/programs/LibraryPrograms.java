@@ -276,6 +276,7 @@ public final class LibraryPrograms {
         return outcomes.of(() -> ((Random) copyOf(new Random(1))).nextInt());
     }
 
+    @SuppressWarnings("ReferenceEquality")
     public static Object references() {
         Object referent = "referent";
         ReferenceQueue<Object> queue = new ReferenceQueue<>();
@@ -314,6 +315,7 @@ public final class LibraryPrograms {
         return text.toString(UTF_8).lines().limit(2).toList();
     }
 
+    @SuppressWarnings("ReferenceEquality")
     public static Object loggers() {
         Logger logger = Logger.getLogger("a.b");
         return new Outcomes()

@@ -153,6 +153,7 @@ public final class LoadingPrograms {
         return Class.forName(name, true, loader) == other.get();
     }
 
+    @SuppressWarnings("ReferenceEquality")
     public static Object aChildFirstLoaderHasItsOwnStaticFields() throws Exception {
         ParentTemplate.count = 100;
         ClassLoader loader = new ClassLoader() {
@@ -172,6 +173,7 @@ public final class LoadingPrograms {
                 loader.getParent() == LoadingPrograms.class.getClassLoader());
     }
 
+    @SuppressWarnings("ReferenceEquality")
     public static Object aLookupDefinesAClassInItsPackage() throws Exception {
         String name = Generated.nameOf(NeighborTemplate.class);
         boolean wasAbsent =

@@ -349,6 +349,7 @@ public final class MachinePrograms {
                 Items.class.getAnnotation(Marked.class).hashCode() == ofMembers);
     }
 
+    @SuppressWarnings("ReferenceEquality")
     public static Object standardInput() throws Throwable {
         InputStream original = System.in;
         Outcomes outcomes = new Outcomes().of(original::read).of(original::available);

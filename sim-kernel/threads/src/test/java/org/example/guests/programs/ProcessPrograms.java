@@ -104,6 +104,7 @@ import javax.security.sasl.SaslServerFactory;
 public final class ProcessPrograms {
     private ProcessPrograms() {}
 
+    @SuppressWarnings("ReferenceEquality")
     public static Object beansAgreeWithTheProcess() throws Exception {
         RuntimeMXBean runtime = ManagementFactory.getRuntimeMXBean();
         long before = runtime.getUptime();

@@ -34,6 +34,7 @@ public final class VaryingObservations {
 
     private record Holder(Object value) {}
 
+    @SuppressWarnings("TimeUnitMismatch") // minutes
     public static Object originOfNanoTime() {
         return System.nanoTime() / 60_000_000_000L;
     }
