@@ -90,7 +90,7 @@ public final class PlanEntries {
 
     /** Sets the next step of the rolling restart with this index, or null if it has none. */
     void announce(int index, @Nullable Fault step) {
-        nextRestartSteps.compute(index, (unused, previous) -> step);
+        nextRestartSteps.compute(index, (_, previous) -> step);
     }
 
     List<Fault> plannedStops(List<Fault> active, long nowNanos) {

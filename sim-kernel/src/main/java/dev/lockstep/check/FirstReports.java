@@ -81,7 +81,7 @@ public final class FirstReports<V> {
     }
 
     private void addAlternative(Report<V> report) {
-        List<Report<V>> known = alternatives.computeIfAbsent(report.index, unused -> new ArrayList<>(1));
+        List<Report<V>> known = alternatives.computeIfAbsent(report.index, _ -> new ArrayList<>(1));
         for (Report<V> other : known) {
             if (other.hash == report.hash) {
                 return;

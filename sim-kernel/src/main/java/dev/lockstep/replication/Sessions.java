@@ -14,7 +14,7 @@ final class Sessions {
 
     /** Returns the session of a client, after discarding the results that the client no longer awaits. */
     Session advance(int client, long firstUnanswered) {
-        Session session = sessions.computeIfAbsent(client, unused -> new Session());
+        Session session = sessions.computeIfAbsent(client, _ -> new Session());
         session.firstUnanswered = Math.max(session.firstUnanswered, firstUnanswered);
         session.results.headMap(session.firstUnanswered).clear();
         return session;

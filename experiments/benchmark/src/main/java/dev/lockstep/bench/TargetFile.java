@@ -47,9 +47,8 @@ final class TargetFile {
         }
         List<String> names = suite.cases().stream().map(BenchCase::name).toList();
         Map<String, Bounds> changes = new TreeMap<>();
-        tree.fields()
-                .forEachRemaining(
-                        field -> changes.put(field.getKey(), bounds(field.getKey(), field.getValue(), names)));
+        tree.properties()
+                .forEach(field -> changes.put(field.getKey(), bounds(field.getKey(), field.getValue(), names)));
         List<BenchCase> cases = new ArrayList<>();
         for (BenchCase one : suite.cases()) {
             Bounds change = changes.get(one.name());

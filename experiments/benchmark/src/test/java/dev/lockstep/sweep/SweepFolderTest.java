@@ -154,8 +154,8 @@ class SweepFolderTest {
             Sweep again = Sweep.of(base)
                     .seeds(object.get("seed").longValue(), object.get("seed").longValue());
             object.get("parameters")
-                    .fields()
-                    .forEachRemaining(parameter ->
+                    .properties()
+                    .forEach(parameter ->
                             again.axis(parameter.getKey(), parameter.getValue().textValue()));
             again.run(run -> {
                 assertThat(run.result().fingerprint())

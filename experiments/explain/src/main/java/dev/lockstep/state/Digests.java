@@ -122,7 +122,7 @@ public final class Digests {
         int misses = missesByType.getOrDefault(message.getClass(), 0);
         List<Map.Entry<Long, Object>> holders = new ArrayList<>();
         boolean[] mayHaveCommands = {!contents.isEmpty()};
-        Parts.visit(message, (unused, part) -> {
+        Parts.visit(message, (_, part) -> {
             mayHaveCommands[0] |= part instanceof Operation;
             if (!ClassShape.isScalar(part)) {
                 Parts.fields(part, (field, value) -> {

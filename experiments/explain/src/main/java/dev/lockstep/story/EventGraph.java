@@ -204,6 +204,6 @@ final class EventGraph {
     }
 
     private static <T> int countBelow(List<T> sorted, ToLongFunction<T> key, long limit) {
-        return -1 - Collections.binarySearch(sorted, null, (item, unused) -> key.applyAsLong(item) < limit ? -1 : 1);
+        return -1 - Collections.binarySearch(sorted, null, (item, _) -> key.applyAsLong(item) < limit ? -1 : 1);
     }
 }

@@ -84,7 +84,7 @@ final class IndexEvents {
             if (ViolationScope.isIndex(field, value)) {
                 long position = ((Number) value).longValue();
                 if (field.startsWith("first")) {
-                    Parts.fields(event.payload(), (unused, range) -> scanRange(event, position, Parts.sequence(range)));
+                    Parts.fields(event.payload(), (_, range) -> scanRange(event, position, Parts.sequence(range)));
                 } else {
                     scanPosition(event, field, position);
                 }

@@ -153,8 +153,8 @@ class RecordingTest {
             String host = lines[i].substring(0, lines[i].indexOf(' '));
             JsonNode clock = LockstepMapper.json().readTree(lines[i].substring(host.length() + 1));
             assertThat(clock.path(host).asInt()).isEqualTo(seen.merge(host, 1, Integer::sum));
-            clock.fields()
-                    .forEachRemaining(entry -> assertThat(entry.getValue().asInt())
+            clock.properties()
+                    .forEach(entry -> assertThat(entry.getValue().asInt())
                             .isLessThanOrEqualTo(seen.getOrDefault(entry.getKey(), 0)));
         }
         assertThat(seen).hasSize(6);

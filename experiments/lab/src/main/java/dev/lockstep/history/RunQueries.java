@@ -230,8 +230,8 @@ final class RunQueries {
         SortedMap<String, JsonNode> fields = new TreeMap<>(NameOrder.INSTANCE);
         LockstepMapper.json()
                 .readTree(json)
-                .fields()
-                .forEachRemaining(field -> fields.put(field.getKey(), field.getValue()));
+                .properties()
+                .forEach(field -> fields.put(field.getKey(), field.getValue()));
         return fields;
     }
 }

@@ -46,7 +46,7 @@ public final class ScenarioBlock {
             return items;
         } else if (node.isObject()) {
             ObjectNode fields = JsonNodeFactory.instance.objectNode();
-            node.fields().forEachRemaining(field -> fields.set(field.getKey(), shortened(field.getValue())));
+            node.properties().forEach(field -> fields.set(field.getKey(), shortened(field.getValue())));
             return fields;
         }
         return node;

@@ -141,7 +141,7 @@ final class GroupLag implements Measure {
     private void onProgress(long timeNanos, int node, ReplicaProgress progress) {
         if (replicas.length == 0) {
             replicas = new Replica[size];
-            Arrays.setAll(replicas, unused -> new Replica());
+            Arrays.setAll(replicas, _ -> new Replica());
             peaks = new long[sampling.isPerReplica() ? size : 1][0];
         }
         Replica replica = replicas[node];

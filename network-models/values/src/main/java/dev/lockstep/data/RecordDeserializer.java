@@ -70,8 +70,7 @@ final class RecordDeserializer extends StdDeserializer<Object> {
         }
         if (tree.isTextual() && handledType().isAnnotationPresent(Abbreviated.class)) {
             // an error must not name the component, which the input does not have
-            Object unused =
-                    context.readTreeAsValue(tree, type.components().get(0).getType());
+            var _ = context.readTreeAsValue(tree, type.components().get(0).getType());
             return readFields(
                     context.getNodeFactory().objectNode().set(type.names().get(0), tree), context, base);
         }

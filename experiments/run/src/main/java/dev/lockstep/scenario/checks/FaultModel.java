@@ -266,7 +266,7 @@ public final class FaultModel {
                 ofMachines.add(clock);
             } else {
                 int group = target.isRole() ? GroupRole.of(target).group() : groups.groupOf(target.id());
-                byGroup.computeIfAbsent(group, unused -> new ArrayList<>()).add(clock);
+                byGroup.computeIfAbsent(group, _ -> new ArrayList<>()).add(clock);
             }
         }
         FaultPlan plan = worstCase();

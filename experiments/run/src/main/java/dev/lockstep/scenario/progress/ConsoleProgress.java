@@ -174,7 +174,7 @@ public final class ConsoleProgress implements ProgressListener, AutoCloseable {
 
     /** Executes work on this thread while the line is {@linkplain #ticking kept current}. */
     public <T> T during(Supplier<T> work) {
-        try (ConsoleProgress unused = ticking()) {
+        try (var _ = ticking()) {
             return work.get();
         }
     }

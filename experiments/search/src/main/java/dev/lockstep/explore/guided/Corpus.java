@@ -100,7 +100,7 @@ final class Corpus {
     }
 
     private void count(Long feature, Map<Long, Count> discoveries) {
-        Count count = counts.computeIfAbsent(feature, unused -> new Count());
+        Count count = counts.computeIfAbsent(feature, _ -> new Count());
         if (count.runs++ == 0) {
             discoveries.put(feature, count);
         }

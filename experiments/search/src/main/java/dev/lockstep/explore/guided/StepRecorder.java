@@ -199,7 +199,7 @@ public final class StepRecorder implements TriggerListener {
     }
 
     private Counter counter(TriggerPoint point, String name, Object subject) {
-        Map<String, Counter> byName = counters.computeIfAbsent(point, unused -> new HashMap<>());
+        Map<String, Counter> byName = counters.computeIfAbsent(point, _ -> new HashMap<>());
         Counter counter = byName.get(name);
         if (counter == null) {
             counter = new Counter(
