@@ -87,7 +87,7 @@ public final class RuntimePool {
      * time.
      */
     private synchronized Lease acquire() {
-        long worker = Thread.currentThread().getId();
+        long worker = Thread.currentThread().threadId();
         leases.removeIf(lease -> !lease.runtime.isReusable());
         Lease lease = leases.stream()
                 .filter(candidate -> candidate.worker == worker)

@@ -306,7 +306,7 @@ class FailuresTest {
 
     @Test
     void anUntestedJdkIsRejected() {
-        assertThatThrownBy(() -> JdkInternals.requireSupported(23)).hasMessageContainingAll("JDK 23", "17, 21 or 25");
+        assertThatThrownBy(() -> JdkInternals.requireSupported(26)).hasMessageContainingAll("JDK 26", "to JDK 25");
     }
 
     static final class EmitsAnObject extends Script {

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.io.TempDir;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Handle;
@@ -51,11 +50,10 @@ class MachineIsolationTest {
     static final class ReadsLines extends Script {
         @Override
         void run() throws Exception {
-            Class<?> io = Class.forName("java.lang.IO");
             System.setIn(new ByteArrayInputStream(new byte[] {'a', '\r', '\n'}));
-            say(io.getMethod("readln").invoke(null));
-            say(io.getMethod("readln").invoke(null));
-            io.getMethod("println", Object.class).invoke(null, "line");
+            say(IO.readln());
+            say(IO.class.getMethod("readln").invoke(null));
+            IO.println("line");
         }
     }
 
@@ -97,7 +95,6 @@ class MachineIsolationTest {
     }
 
     @Test
-    @EnabledForJreRange(minVersion = 25)
     void theClassIoUsesTheStreamsOfTheProcess() {
         Stage stage = Stage.run(ReadsLines.class);
 

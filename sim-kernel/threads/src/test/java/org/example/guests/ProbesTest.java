@@ -10,12 +10,12 @@ import dev.lockstep.threads.GuestProgram;
 import java.awt.GraphicsEnvironment;
 import java.awt.Toolkit;
 import java.io.IOException;
+import java.lang.foreign.Arena;
 import java.lang.invoke.MethodHandles;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
-import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileChannel.MapMode;
 import java.nio.file.FileSystems;
@@ -31,8 +31,6 @@ import javax.tools.ToolProvider;
 import jdk.jfr.FlightRecorder;
 import jdk.jfr.Recording;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
-import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -122,13 +120,12 @@ class ProbesTest {
     static final class MapsSegments extends Script {
         @Override
         void run() throws Exception {
-            Class<?> arena = Class.forName("java.lang.foreign.Arena");
-            Object global = arena.getMethod("global").invoke(null);
-            Method map = FileChannel.class.getMethod("map", MapMode.class, long.class, long.class, arena);
+            Method map = FileChannel.class.getMethod("map", MapMode.class, long.class, long.class, Arena.class);
             try (FileChannel file = FileChannel.open(Files.write(Path.of("/data"), new byte[] {1, 2, 3}))) {
-                Object segment = map.invoke(file, MapMode.READ_ONLY, 1L, 2L, global);
-                say(((ByteBuffer) map.getReturnType().getMethod("asByteBuffer").invoke(segment)).get());
-                map.invoke(file, MapMode.READ_WRITE, 1L, 2L, global);
+                say(file.map(MapMode.READ_ONLY, 1, 2, Arena.global())
+                        .asByteBuffer()
+                        .get());
+                map.invoke(file, MapMode.READ_WRITE, 1L, 2L, Arena.global());
             } catch (InvocationTargetException e) {
                 say(e.getCause() instanceof UnsupportedOperationException);
             }
@@ -136,7 +133,6 @@ class ProbesTest {
     }
 
     @Test
-    @EnabledForJreRange(min = JRE.JAVA_22)
     void aFileCanBeMappedAsASegmentOnlyForReading() {
         assertThat(Stage.run(MapsSegments.class).said).containsExactly("2", "true");
     }

@@ -27,7 +27,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TimeZone;
-import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import java.util.logging.LogManager;
 import java.util.logging.Logger;
@@ -170,29 +169,6 @@ class ProcessTest {
         } finally {
             TimeZone.setDefault(zone);
         }
-    }
-
-    static final class InstallsManager extends Script {
-        @Override
-        void run() throws Exception {
-            SecurityManager manager = new SecurityManager();
-            try {
-                System.setSecurityManager(manager);
-                System.getSecurityManager().checkExit(1);
-                say(Executors.newSingleThreadExecutor()
-                        .submit(() -> manager.equals(System.getSecurityManager()))
-                        .get());
-            } catch (UnsupportedOperationException e) {
-                say("unsupported");
-            }
-        }
-    }
-
-    @Test
-    void aSecurityManagerIsRecordedIfTheJdkHasThem() {
-        assertThat(Stage.run(InstallsManager.class).said)
-                .containsExactly(Runtime.version().feature() < 24 ? "true" : "unsupported");
-        assertThat(System.getSecurityManager()).isNull();
     }
 
     static final class RaisesSignal extends Script {

@@ -58,7 +58,7 @@ final class UsageReporter implements Runnable {
                     Kind.USAGE,
                     runtime.totalMemory() - runtime.freeMemory(),
                     threads.getThreadCount(),
-                    allocatedBytes(threads) - probeBytes));
+                    threads.getTotalThreadAllocatedBytes() - probeBytes));
             LockSupport.parkNanos(INTERVAL_NANOS);
         }
     }
@@ -76,16 +76,6 @@ final class UsageReporter implements Runnable {
     private synchronized boolean isOfProbe(GarbageCollectionNotificationInfo collection) {
         return ofProbes.remove(
                 new Collected(collection.getGcName(), collection.getGcInfo().getId()));
-    }
-
-    /** The method, which includes threads that have ended, is missing before JDK 17.0.9. */
-    private static long allocatedBytes(ThreadMXBean threads) {
-        try {
-            return (long)
-                    ThreadMXBean.class.getMethod("getTotalThreadAllocatedBytes").invoke(threads);
-        } catch (ReflectiveOperationException e) {
-            return -1;
-        }
     }
 
     private void collected(Notification notification) {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -14,7 +15,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /** Forwards one connection. Its handshake, data, close and reset all take the link's delay, and wait while it is cut. */
@@ -104,14 +104,8 @@ final class ProxiedConnection {
         }
     }
 
-    /** Parks, because {@code Thread.sleep} rounds up to milliseconds on JDK 17. */
     private static void sleepUntil(long nanos) throws InterruptedException {
-        while (nanos - System.nanoTime() > 0) {
-            LockSupport.parkNanos(nanos - System.nanoTime());
-            if (Thread.interrupted()) {
-                throw new InterruptedException();
-            }
-        }
+        Thread.sleep(Duration.ofNanos(nanos - System.nanoTime()));
     }
 
     /** One direction, with a reading and a writing thread so that delays overlap. */

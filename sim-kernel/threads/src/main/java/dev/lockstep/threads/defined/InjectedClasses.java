@@ -186,7 +186,6 @@ public final class InjectedClasses {
             var _ = LoaderInternals.defineClass(loader, statics, domain);
         }
         if (!definition.name().equals(name)) {
-            JdkGenerators.stopGeneratingAccessors();
             if (Serializable.class.isAssignableFrom(type)) {
                 prepareSerialization(type, binary(name));
             }

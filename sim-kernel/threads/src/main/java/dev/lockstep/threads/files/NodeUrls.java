@@ -73,7 +73,7 @@ public final class NodeUrls {
     }
 
     /** Returns a URL that hides the location of a resource which is in no known jar or directory. */
-    @SuppressWarnings("deprecation") // URL.of needs JDK 20
+    @SuppressWarnings("deprecation") // URL.of would take a name that begins with a slash for a host
     static URL opaque(String name, URL real) {
         try {
             return new URL(OPAQUE, "", -1, encode("/" + name), new URLStreamHandler() {

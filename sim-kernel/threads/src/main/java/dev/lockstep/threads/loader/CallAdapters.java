@@ -13,7 +13,6 @@ import static org.objectweb.asm.Opcodes.INVOKESTATIC;
 import static org.objectweb.asm.Opcodes.POP;
 import static org.objectweb.asm.Opcodes.SWAP;
 
-import dev.lockstep.threads.files.MappedSegments;
 import dev.lockstep.threads.http.Urls;
 import dev.lockstep.threads.jdk.Clocks;
 import dev.lockstep.threads.jdk.CurrentTime;
@@ -200,12 +199,6 @@ final class CallAdapters {
                 new TypeInsnNode(CHECKCAST, call.jdkClass()));
     }
 
-    static InsnList mappedSegment(Call call) {
-        return Bytecode.list(
-                Bytecode.call(MappedSegments.class, "map"),
-                new TypeInsnNode(CHECKCAST, "java/lang/foreign/MemorySegment"));
-    }
-
     /** Calls the sequential counterpart of a method of {@code Arrays}. */
     static Adapter sequential(String name) {
         return call -> Bytecode.list(new MethodInsnNode(
@@ -213,15 +206,6 @@ final class CallAdapters {
                 call.jdkClass(),
                 name,
                 call.descriptor().replace("java/lang/Comparable", ClassNames.OBJECT)));
-    }
-
-    /** Discards the receiver and the arguments, each of which takes one slot. */
-    static InsnList skipped(Call call) {
-        InsnList code = new InsnList();
-        for (int i = 0; i <= call.arguments().length; i++) {
-            code.add(Bytecode.op(POP));
-        }
-        return code;
     }
 
     static InsnList factoryOfCopy(Call call) {

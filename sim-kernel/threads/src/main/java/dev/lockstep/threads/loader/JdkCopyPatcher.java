@@ -150,7 +150,7 @@ final class JdkCopyPatcher {
         });
     }
 
-    /** JDK 25 counts readers in a long. */
+    /** {@code tryAcquireShared} returns a long, and {@code tryReadLock} a boolean. */
     private static InsnList resultAsInt(AbstractInsnNode returning) {
         return returning.getOpcode() == LRETURN
                 ? Bytecode.list(Bytecode.op(DUP2), Bytecode.op(L2I))

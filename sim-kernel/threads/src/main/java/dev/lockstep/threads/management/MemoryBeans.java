@@ -73,7 +73,7 @@ public final class MemoryBeans {
             super(ManagementFactory.MEMORY_MXBEAN_NAME);
         }
 
-        @SuppressWarnings("deprecation") // since JDK 18
+        @SuppressWarnings("deprecation")
         @Override
         public int getObjectPendingFinalizationCount() {
             return 0;

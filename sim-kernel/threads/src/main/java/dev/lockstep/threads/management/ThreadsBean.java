@@ -232,7 +232,7 @@ public final class ThreadsBean extends PlatformBean implements ThreadMXBean {
         return Arrays.stream(ids).map(this::getThreadAllocatedBytes).toArray();
     }
 
-    @SuppressWarnings("MissingOverride") // early releases of JDK 17 lack it
+    @Override
     public long getTotalThreadAllocatedBytes() {
         return measuresAllocation ? GuestProcess.current().cpuNanos() : UNKNOWN;
     }

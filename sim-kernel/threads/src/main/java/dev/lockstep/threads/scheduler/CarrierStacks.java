@@ -6,7 +6,6 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.lang.ref.Cleaner;
 import java.lang.ref.WeakReference;
-import java.security.PrivilegedAction;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -115,14 +114,8 @@ final class CarrierStacks implements Stacks, DelegatedCpu.Handoff {
         }
     }
 
-    /**
-     * Before JDK 24, a new thread references the class loaders on its creator's stack, unless it is created in a
-     * privileged action. An idle carrier would then keep the guest classes loaded, and never be retired.
-     */
-    @SuppressWarnings("removal")
     private Carrier newCarrier() {
-        PrivilegedAction<Carrier> create = Carrier::new;
-        Carrier carrier = java.security.AccessController.doPrivileged(create);
+        Carrier carrier = new Carrier();
         carrier.start();
         carriers.add(carrier);
         return carrier;
@@ -220,7 +213,7 @@ final class CarrierStacks implements Stacks, DelegatedCpu.Handoff {
         }
 
         private long cpuNanos() {
-            return Math.max(0, THREADS.getThreadCpuTime(getId()));
+            return Math.max(0, THREADS.getThreadCpuTime(threadId()));
         }
 
         private void retire() {

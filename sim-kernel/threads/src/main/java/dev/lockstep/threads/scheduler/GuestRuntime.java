@@ -66,11 +66,11 @@ public final class GuestRuntime {
             return carrier.runtime();
         }
         GuestRuntime cached = BY_THREAD[slotOf(thread)];
-        return cached != null && cached.hostThreadId == thread.getId() ? cached : ENTERED.get();
+        return cached != null && cached.hostThreadId == thread.threadId() ? cached : ENTERED.get();
     }
 
     private static int slotOf(Thread thread) {
-        return (int) thread.getId() & (BY_THREAD.length - 1);
+        return (int) thread.threadId() & (BY_THREAD.length - 1);
     }
 
     /** Returns the running incarnation. */
@@ -129,7 +129,7 @@ public final class GuestRuntime {
                 return false;
             }
             ENTERED.set(this);
-            hostThreadId = Thread.currentThread().getId();
+            hostThreadId = Thread.currentThread().threadId();
             BY_THREAD[slotOf(Thread.currentThread())] = this;
             switchTo(next);
             isAbandoned = !stacks.run(next.scheduler);

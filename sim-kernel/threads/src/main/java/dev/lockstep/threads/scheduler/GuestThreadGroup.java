@@ -64,7 +64,7 @@ public class GuestThreadGroup implements GuestThread.UncaughtExceptionHandler {
         this.isDaemon = isDaemon;
     }
 
-    /** Does nothing, as in JDK 19 and later. */
+    /** Does nothing, like the original. */
     public final void destroy() {}
 
     public boolean isDestroyed() {

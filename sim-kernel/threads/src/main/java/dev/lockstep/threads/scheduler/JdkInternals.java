@@ -4,7 +4,6 @@ import dev.lockstep.hosting.PrivilegedLookup;
 import dev.lockstep.hosting.UnsupportedGuestException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -13,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * users need no JVM options.
  */
 public final class JdkInternals {
-    private static final List<Integer> SUPPORTED = List.of(17, 21, 25);
+    private static final int SUPPORTED = 25;
 
     /** Is kept, because creating one generates a class. All such lookups are alike, so runs can share it. */
     private static final AtomicReference<MethodHandles.@Nullable Lookup> PRIVILEGED = new AtomicReference<>();
@@ -25,7 +24,7 @@ public final class JdkInternals {
      * version.
      */
     public static boolean isSupported(int feature) {
-        return SUPPORTED.contains(feature);
+        return feature == SUPPORTED;
     }
 
     /**
@@ -36,11 +35,11 @@ public final class JdkInternals {
     public static void requireSupported(int feature) {
         if (!isSupported(feature)) {
             throw new UnsupportedGuestException("JDK " + feature
-                    + " cannot run libraries with their own threads: set JAVA_HOME to JDK 17, 21 or 25");
+                    + " cannot run libraries with their own threads: set JAVA_HOME to JDK " + SUPPORTED);
         }
     }
 
-    /** Has the effect of {@code --add-exports java.base/PACKAGE} for one module. Packages that this JDK lacks are skipped. */
+    /** Has the effect of {@code --add-exports java.base/PACKAGE} for one module. */
     public static void exportTo(Module module, String... packages) {
         for (String name : packages) {
             grant(new PackageAccess("java.base", name, false), module);

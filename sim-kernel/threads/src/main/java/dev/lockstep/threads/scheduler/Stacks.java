@@ -7,14 +7,13 @@ import dev.lockstep.hosting.DebugAgent;
  * the result of a run.
  */
 interface Stacks {
-    /** The system property that, when {@code false}, selects carrier threads even if the JDK has continuations. */
+    /** The system property that, when {@code false}, selects carrier threads instead of continuations. */
     String CONTINUATIONS = "lockstep.continuations";
 
     static Stacks create(GuestRuntime runtime) {
-        boolean hasContinuations =
-                Runtime.version().feature() >= 25 && !"false".equals(System.getProperty(CONTINUATIONS));
+        boolean usesContinuations = !"false".equals(System.getProperty(CONTINUATIONS));
         // a debugger can list and step only threads that the JVM knows
-        return hasContinuations && !DebugAgent.isLoaded() ? new ContinuationStacks() : new CarrierStacks(runtime);
+        return usesContinuations && !DebugAgent.isLoaded() ? new ContinuationStacks() : new CarrierStacks(runtime);
     }
 
     /**

@@ -11,11 +11,9 @@ import java.util.Locale;
 
 /**
  * One pattern of the audit's resources. A heading {@code ROLE SINK...: reason} precedes its indented {@linkplain
- * MemberPattern patterns}. A pattern that ends in {@code @17} or {@code @25} need match something only on that JDK.
- *
- * @param jdk the feature version on which the pattern must match, or 0 for all
+ * MemberPattern patterns}.
  */
-record AuditRule(Role role, int sinks, String reason, MemberPattern pattern, int jdk) {
+record AuditRule(Role role, int sinks, String reason, MemberPattern pattern) {
     enum Role {
         /** The member is a sink, and its code is not followed. */
         SINK,
@@ -50,13 +48,11 @@ record AuditRule(Role role, int sinks, String reason, MemberPattern pattern, int
             throw new IllegalArgumentException("no reason: " + heading);
         }
         String[] words = titleAndReason[0].split(" ", -1);
-        String[] patternAndJdk = line.split(" @", 2);
         return new AuditRule(
                 Role.valueOf(words[0].toUpperCase(Locale.ROOT)),
                 Arrays.stream(words).skip(1).mapToInt(Sink::parse).reduce(0, (a, b) -> a | b),
                 titleAndReason[1],
-                new MemberPattern(patternAndJdk[0]),
-                patternAndJdk.length > 1 ? Integer.parseInt(patternAndJdk[1]) : 0);
+                new MemberPattern(line));
     }
 
     private static List<String> linesOf(String resource) {

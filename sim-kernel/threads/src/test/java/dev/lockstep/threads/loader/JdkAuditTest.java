@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.lockstep.threads.loader.JdkAudit.Finding;
 import dev.lockstep.threads.loader.JdkAudit.Status;
+import dev.lockstep.threads.scheduler.JdkInternals;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +38,7 @@ class JdkAuditTest {
 
     @BeforeAll
     void audit() throws IOException {
-        assumeTrue(JDK == 17 || JDK == 25, "the rules are kept for JDK 17 and 25");
+        assumeTrue(JdkInternals.isSupported(JDK), "this JDK is not supported");
         JdkAudit audit = new JdkAudit(Stream.of("sinks.txt", "harmless.txt", "differences.txt")
                 .flatMap(resource -> AuditRule.read(resource).stream())
                 .toList());
@@ -45,9 +46,9 @@ class JdkAuditTest {
         bypasses = audit.bypasses();
         unusedRules = audit.unusedRules();
         unusedRejections = RejectedCalls.lines().stream()
-                .filter(line -> line.startsWith(" ") && (!line.contains("@") || line.endsWith("@" + JDK)))
+                .filter(line -> line.startsWith(" "))
                 .filter(line -> !audit.hasMember(
-                        new MemberPattern(line.replaceAll("^ +([+-] )?| (@|->).*", "")), line.contains("+ ")))
+                        new MemberPattern(line.replaceAll("^ +([+-] )?| ->.*", "")), line.contains("+ ")))
                 .toList();
         System.out.println("JDK " + JDK + ": " + audit.scope() + "\n" + counts());
         String report = System.getProperty("audit.report");
@@ -81,9 +82,7 @@ class JdkAuditTest {
 
     @Test
     void everyRuleMatchesSomething() {
-        assertThat(unusedRules.stream()
-                        .filter(rule -> rule.jdk() == 0 || rule.jdk() == JDK)
-                        .map(rule -> "\n" + rule.role() + " " + rule.pattern()))
+        assertThat(unusedRules.stream().map(rule -> "\n" + rule.role() + " " + rule.pattern()))
                 .isEmpty();
     }
 
