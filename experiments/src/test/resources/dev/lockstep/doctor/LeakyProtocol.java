@@ -19,7 +19,9 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Replicas answer with what the machine, or the JVM, has leaked to them. */
 public final class LeakyProtocol implements Protocol<LeakyProtocol.Options> {
@@ -34,6 +36,8 @@ public final class LeakyProtocol implements Protocol<LeakyProtocol.Options> {
         SALTED_ORDER,
         CHANCE,
         THREAD,
+        VIRTUAL_THREAD,
+        CONCURRENT_GATHERER,
         PARALLEL_STREAM,
         WAITING,
         STATIC_STATE,
@@ -137,6 +141,13 @@ public final class LeakyProtocol implements Protocol<LeakyProtocol.Options> {
                     return new Random().nextInt();
                 case THREAD:
                     return elsewhere();
+                case VIRTUAL_THREAD:
+                    return Thread.ofVirtual().start(() -> {}).threadId();
+                case CONCURRENT_GATHERER:
+                    return Stream.of(1)
+                            .gather(Gatherers.mapConcurrent(1, _ -> Thread.currentThread().threadId()))
+                            .toList()
+                            .getFirst();
                 case PARALLEL_STREAM:
                     ConcurrentLinkedQueue<Integer> order = new ConcurrentLinkedQueue<>();
                     IntStream.range(0, 1_000).parallel().forEach(order::add);

@@ -1,12 +1,14 @@
 package dev.lockstep.instrument;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import org.objectweb.asm.ConstantDynamic;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
@@ -36,6 +38,12 @@ final class MethodCode extends MethodVisitor {
 
     /** The conditions that test a variable right after its assignment. */
     private final BitSet tests = new BitSet();
+
+    /** The jumps and switches that match a primitive component of a record pattern, which cannot fail. */
+    private final BitSet certain = new BitSet();
+
+    /** Whether the last instruction has pushed the outcome of such a match. */
+    private boolean isCertain;
 
     private int line;
 
@@ -82,9 +90,9 @@ final class MethodCode extends MethodVisitor {
         return Objects.requireNonNull(positions.get(label));
     }
 
-    /** Returns whether a step serves only to detect or report a failure. */
+    /** Returns whether a step serves only to detect or report a failure, or decides nothing. */
     boolean isIgnored(int step) {
-        return failing.get(step) || asserted.get(step);
+        return failing.get(step) || asserted.get(step) || certain.get(step);
     }
 
     /** Returns whether a step always leads to an exception. */
@@ -120,11 +128,13 @@ final class MethodCode extends MethodVisitor {
     private void add(int opcode, String type, String member) {
         steps.add(new Step(opcode, line, type, member, List.of(), List.of()));
         stored = -1;
+        isCertain = false;
     }
 
     @Override
     public void visitLabel(Label label) {
         positions.put(label, steps.size());
+        isCertain = false;
     }
 
     @Override
@@ -137,6 +147,7 @@ final class MethodCode extends MethodVisitor {
         if (ends(opcode) || opcode == Opcodes.ICONST_0 || opcode == Opcodes.ICONST_1) {
             add(opcode, "", "");
         }
+        isCertain = opcode == Opcodes.ICONST_1;
     }
 
     @Override
@@ -150,6 +161,7 @@ final class MethodCode extends MethodVisitor {
 
     @Override
     public void visitVarInsn(int opcode, int variable) {
+        isCertain = false;
         isReloaded = opcode == Opcodes.ILOAD && variable == stored;
         stored = opcode == Opcodes.ISTORE || isReloaded ? variable : -1;
         // separates a constant from a call that takes a variable instead
@@ -189,10 +201,15 @@ final class MethodCode extends MethodVisitor {
                 Opcodes.INVOKEDYNAMIC,
                 lambda == null ? "java/lang/Object" : lambda.getOwner(),
                 lambda == null ? "" : lambda.getName() + lambda.getDesc());
+        isCertain = name.equals("typeSwitch")
+                && Type.getArgumentTypes(descriptor)[0].getSort() < Type.ARRAY
+                && Arrays.stream(arguments).allMatch(ConstantDynamic.class::isInstance);
     }
 
     @Override
     public void visitJumpInsn(int opcode, Label target) {
+        certain.set(steps.size(), isCertain && opcode == Opcodes.IFEQ);
+        isCertain = false;
         tests.set(steps.size(), opcode == Opcodes.IFNE && isReloaded && stored >= 0);
         steps.add(new Step(opcode, line, "", "", List.of(target), List.of()));
         stored = -1;
@@ -207,6 +224,7 @@ final class MethodCode extends MethodVisitor {
     public void visitLookupSwitchInsn(Label otherwise, int[] keys, Label[] cases) {
         List<Label> targets = new ArrayList<>(List.of(otherwise));
         targets.addAll(List.of(cases));
+        certain.set(steps.size(), isCertain);
         steps.add(new Step(
                 Opcodes.LOOKUPSWITCH,
                 line,

@@ -67,6 +67,10 @@ final class SuspiciousCalls {
         }
         add(Leak.THREAD, any, "java/util/Timer", "<init>");
         add(Leak.THREAD, any, "java/lang/Thread", "startVirtualThread");
+        for (String builder : List.of("", "$OfVirtual", "$OfPlatform")) {
+            add(Leak.THREAD, any, "java/lang/Thread$Builder" + builder, "start");
+        }
+        add(Leak.THREAD, any, "java/util/stream/Gatherers", "mapConcurrent");
         add(Leak.WAITING, any, "java/lang/Thread", "sleep");
         add(Leak.WAITING, any, "java/util/concurrent/TimeUnit", "sleep");
         add(Leak.WAITING, any, "java/util/concurrent/CountDownLatch", "await");

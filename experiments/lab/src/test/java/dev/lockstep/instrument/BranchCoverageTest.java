@@ -44,7 +44,9 @@ class BranchCoverageTest {
     @BeforeEach
     void addProtocol() throws IOException {
         Path services = Files.createDirectories(directory.resolve("META-INF/services"));
-        Files.writeString(services.resolve(Protocol.class.getName()), CountedProtocol.class.getName());
+        Files.writeString(
+                services.resolve(Protocol.class.getName()),
+                CountedProtocol.class.getName() + "\n" + PatternProtocol.class.getName());
         Thread.currentThread()
                 .setContextClassLoader(
                         new URLClassLoader(new URL[] {directory.toUri().toURL()}, usual) {
@@ -73,6 +75,23 @@ class BranchCoverageTest {
         assertThat(branches.unreached())
                 .map(name -> name.replaceFirst("dev/lockstep/instrument/CountedProtocol.java:\\d+ ", ""))
                 .containsExactly("sign 1/2", "start 2/2", "shout 1/2", "shout 2/2", "receive 1/2");
+    }
+
+    @Test
+    void patternsAreCoveredAndTheirPrimitiveComponentsAreNoBranches() {
+        Scenario scenario = Scenario.fromYaml("{protocol: patterns, nodes: 2, clients: 0, duration: 1s}");
+
+        Hunt hunt = explore(scenario, List.of());
+
+        assertThat(hunt.findings())
+                .map(finding -> finding.capsule().violation())
+                .isEmpty();
+        assertThat(hunt.coverage().notes()).isEmpty();
+        assertThat(hunt.coverage().assertions().reached()).containsExactly("a note counts");
+        // STOP, the way past the other nested patterns, and both outcomes of the last one
+        assertThat(hunt.coverage().branches().unreached())
+                .map(name -> name.replaceFirst(".*:\\d+ ", ""))
+                .containsExactly("weight 4/4", "weight 1/3", "weight 1/2", "weight 2/2");
     }
 
     @Test
@@ -179,6 +198,10 @@ class BranchCoverageTest {
     private static Hunt explore(String options, List<String> cover) {
         Scenario scenario = Scenario.fromYaml("{protocol: counted, nodes: 2, clients: 0, duration: 1s, options: "
                 + options + ", faults: [{pause: {node: 0, at: 100ms, lasts: 100ms}}]}");
+        return explore(scenario, cover);
+    }
+
+    private static Hunt explore(Scenario scenario, List<String> cover) {
         return run(new HuntPlan(
                 scenario, new Pins(List.of()), StrategyName.RANDOM, Seeds.range(1, 3), null, 1, 0, 2, cover, null));
     }

@@ -78,6 +78,8 @@ class DoctorCommandTest {
         "SALTED_ORDER, SALTED_ORDER, order of a Set.of",
         "CHANCE, CHANCE, new Random",
         "THREAD, THREAD, Thread.start",
+        "VIRTUAL_THREAD, THREAD, Thread.Builder.OfVirtual.start",
+        "CONCURRENT_GATHERER, THREAD, Gatherers.mapConcurrent",
         "PARALLEL_STREAM, PARALLEL_STREAM, IntStream.parallel",
         "WAITING, WAITING, Thread.sleep",
         "STATIC_STATE, STATIC_STATE, writes static LeakyProtocol.answers",

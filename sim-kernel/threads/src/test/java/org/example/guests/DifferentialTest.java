@@ -42,6 +42,7 @@ class DifferentialTest {
     private static final List<String> OTHER_MACHINE = List.of(
             "-XX:+UnlockExperimentalVMOptions",
             "-XX:hashCode=3",
+            "-XX:-VMContinuations",
             "-Duser.language=tr",
             "-Duser.country=TR",
             "-Duser.timezone=Pacific/Chatham",

@@ -115,7 +115,13 @@ final class EnumRewriter {
     private static boolean hasConstantLabel(InvokeDynamicInsnNode dynamic) {
         return dynamic.bsm.getOwner().equals("java/lang/runtime/SwitchBootstraps")
                 && (dynamic.bsm.getName().equals("enumSwitch")
-                        || Arrays.stream(dynamic.bsmArgs).anyMatch(ConstantDynamic.class::isInstance));
+                        || Arrays.stream(dynamic.bsmArgs).anyMatch(EnumRewriter::isEnumLabel));
+    }
+
+    /** The label of a primitive component in a record pattern is a dynamic constant too. */
+    private static boolean isEnumLabel(Object label) {
+        return label instanceof ConstantDynamic constant
+                && constant.getDescriptor().equals(Type.getDescriptor(Enum.EnumDesc.class));
     }
 
     /** The JDK calls {@code toString} on the elements of an annotation. */

@@ -11,9 +11,16 @@ interface Stacks {
     String CONTINUATIONS = "lockstep.continuations";
 
     static Stacks create(GuestRuntime runtime) {
-        boolean usesContinuations = !"false".equals(System.getProperty(CONTINUATIONS));
         // a debugger can list and step only threads that the JVM knows
-        return usesContinuations && !DebugAgent.isLoaded() ? new ContinuationStacks() : new CarrierStacks(runtime);
+        boolean wantsContinuations = !"false".equals(System.getProperty(CONTINUATIONS)) && !DebugAgent.isLoaded();
+        return wantsContinuations && jvmHasContinuations() ? new ContinuationStacks() : new CarrierStacks(runtime);
+    }
+
+    /** Some ports lack them, and {@code -XX:-VMContinuations} turns them off. */
+    private static boolean jvmHasContinuations() {
+        return Privileged.get(() -> (boolean) Privileged.LOOKUP
+                .unreflect(Class.forName("jdk.internal.vm.ContinuationSupport").getMethod("isSupported"))
+                .invoke());
     }
 
     /**
