@@ -3,6 +3,7 @@ package dev.lockstep.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.ObjectArrays;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.store.Jdk;
 import java.io.ByteArrayOutputStream;
@@ -133,15 +134,15 @@ class HostedLibraryCommandsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"replay", "explain", "shrink", "debug"})
-    void aCapsuleOfAnotherFeatureVersionIsRejected(String command) throws IOException {
+    @ValueSource(strings = {"replay", "explain", "shrink --runs 2"})
+    void aCapsuleOfAnotherFeatureVersionStillShowsItsFailure(String command) throws IOException {
         Path capsule = deadlockCapsule();
-        replace(capsule, THIS_JDK, "JDK 99.0.1+2");
+        replace(capsule, THIS_JDK, "JDK 17.0.15+6");
 
-        Output output = execute(command, capsule.toString());
+        Output output = execute(ObjectArrays.concat(command.split(" ", -1), capsule.toString()));
 
-        assertThat(output.exitCode).isEqualTo(ExitCode.BAD_INPUT);
-        assertThat(output.err).contains("written on JDK 99.0.1+2", "this is " + THIS_JDK, "JAVA_HOME to a JDK 99");
+        assertThat(output.out).as(output.err).contains(SUMMARY);
+        assertThat(output.exitCode).isEqualTo(command.equals("explain") ? ExitCode.HELD : ExitCode.FAILED);
     }
 
     @Test
@@ -170,7 +171,7 @@ class HostedLibraryCommandsTest {
     }
 
     @Test
-    void aBaselineOfAnotherFeatureVersionIsRejected() throws IOException {
+    void aBaselineOfAnotherFeatureVersionIsRejectedUnlessItIsOfAnEarlierRevision() throws IOException {
         Path baseline = directory.resolve("baseline.json");
         Path suite = Files.writeString(
                 directory.resolve("suite.yaml"),
@@ -183,7 +184,14 @@ class HostedLibraryCommandsTest {
         Output output = execute("baseline", "compare", baseline.toString());
 
         assertThat(output.exitCode).isEqualTo(ExitCode.BAD_INPUT);
-        assertThat(output.err).contains("the baseline was written on JDK 99 of ");
+        assertThat(output.err)
+                .contains("the baseline was written on JDK 99 of ", "save the baseline again")
+                .doesNotContain("JAVA_HOME");
+
+        Files.writeString(baseline, Files.readString(baseline).replaceAll("(runtimeRevision\" ?: ?)\\d+", "$110"));
+        Output earlier = execute("baseline", "compare", baseline.toString());
+        assertThat(earlier.out).as(earlier.err).contains("revision 10");
+        assertThat(earlier.exitCode).isZero();
     }
 
     @Tag("ci")
@@ -201,6 +209,19 @@ class HostedLibraryCommandsTest {
         Output output = execute("doctor", scenario("DEADLOCK", 1), "--jdk", directory.toString());
 
         assertThat(output.exitCode).isEqualTo(ExitCode.BAD_INPUT);
-        assertThat(output.err).contains("but is a JDK 99: a library with its own threads");
+        assertThat(output.err)
+                .contains("but is a JDK 99: a library with its own threads")
+                .doesNotContain("JAVA_HOME");
+    }
+
+    @Test
+    void doctorRejectsAJdkThatCannotRunLockstep() throws IOException {
+        Files.createDirectory(directory.resolve("bin"));
+        Files.writeString(directory.resolve("release"), "JAVA_VERSION=\"17.0.15\"\n");
+
+        Output output = execute("doctor", "raft-quorums", "--jdk", directory.toString());
+
+        assertThat(output.exitCode).isEqualTo(ExitCode.BAD_INPUT);
+        assertThat(output.err).contains("must be a JDK 25 or newer, but is a JDK 17");
     }
 }

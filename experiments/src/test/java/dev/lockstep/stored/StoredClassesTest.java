@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.explore.HuntFile;
 import dev.lockstep.measure.LinearizableClients;
+import dev.lockstep.property.Simulations;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.shrink.LastingReplay;
@@ -13,11 +14,10 @@ import dev.lockstep.store.Capsule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnJre;
-import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -134,7 +134,6 @@ class StoredClassesTest {
     }
 
     @Test
-    @EnabledOnJre(value = JRE.JAVA_17, disabledReason = "the capsule was written on JDK 17")
     void aReleasedLostWriteOfAnotherCheckoutIsReproducedByLinearizability() throws IOException {
         Project.compileServer(project.path(""), source -> source);
         Path file = project.path(CAPSULE);
@@ -149,5 +148,27 @@ class StoredClassesTest {
         assertThat(project.files("shrunk/.*java").get(0))
                 .content()
                 .contains("jars: [classes]", "assertEquals(CheckStatus.PASSED, result.status()");
+    }
+
+    /** The classes differ from those of the capsule, but so would any that another compiler has built. */
+    @Test
+    void aCapsuleOfJdk17FailsOrIsUndecidedButNeverPasses() throws IOException {
+        Path file = project.path(CAPSULE);
+        String hashes = "\"classes\": {\"class directories\": \"0\"}, \"seed\"";
+        Files.writeString(file, Files.readString(file).replaceFirst("\"seed\"", hashes));
+        Project.compileServer(project.path(""), source -> source);
+        assertThatThrownBy(() -> Simulations.replay(file)).hasMessageContaining("violation of linearizability");
+
+        Project.compileServer(project.path(""), source -> source.replace("FIXED &&", ""));
+        project.acceptUndecided();
+        String[] undecided = {"UNDECIDED", "4c4e9e5ab", "on JDK 17, and threads run differently"};
+
+        assertThat(Capsule.read(file).classDifference()).isPresent();
+        assertThatThrownBy(() -> Simulations.replay(file)).hasMessageContainingAll(undecided);
+        for (String command : List.of("replay", "shrink --runs=2")) {
+            assertThat(project.lockstep(command, file).replaceAll("\s+", " "))
+                    .contains(undecided)
+                    .doesNotContain("JAVA_HOME");
+        }
     }
 }

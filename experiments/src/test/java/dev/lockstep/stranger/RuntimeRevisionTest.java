@@ -29,8 +29,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnJre;
-import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -136,14 +134,14 @@ class RuntimeRevisionTest {
 
     @Tag("ci")
     @Test
-    @EnabledOnJre(value = JRE.JAVA_17, disabledReason = "the capsule was written on JDK 17")
     void aThreadedCapsuleOfTheFirstRevisionFailsAgain() {
-        assertThat(execute(1, "replay", released.toString())).contains("still violate the check", "revision 1", COMMIT);
+        assertThat(execute(1, "replay", released.toString()))
+                .contains("still violate the check", "revision 1", COMMIT, "written on JDK 17")
+                .doesNotContain("JAVA_HOME");
     }
 
     @Tag("ci")
     @Test
-    @EnabledOnJre(value = JRE.JAVA_17, disabledReason = "the capsule was written on JDK 17")
     void theShrunkFilesOfAnEarlierCapsuleNameTheCurrentRevision() throws IOException {
         execute(1, "shrink", released.toString(), "--runs", "5");
 

@@ -54,7 +54,6 @@ public final class Debugger implements AutoCloseable {
 
     /** Returns a debugger at the start of a capsule's run. */
     public static Debugger of(Capsule capsule) {
-        capsule.requireCompatibleJdk();
         return new Debugger(capsule.resolvedScenario(), capsule.seed(), capsule.violation());
     }
 

@@ -110,7 +110,6 @@ public final class Recording {
 
     /** Replays a capsule and records its events. */
     public static Recording of(Capsule capsule, ProgressListener progress) {
-        capsule.requireCompatibleJdk();
         return of(capsule.resolvedScenario(), capsule.seed(), capsule.violation(), USUAL_EVENTS, progress);
     }
 

@@ -1,6 +1,5 @@
 package dev.lockstep.store;
 
-import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.node.Internal;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -9,10 +8,10 @@ import java.util.regex.Pattern;
 /**
  * The JDK on which a run depends. For example, a hosted library with its own threads depends on the implementation of
  * {@code java.util.concurrent}. Files record the JDK in their {@code lockstepVersion}:
- * {@code 0.1.0 on JDK 17.0.15+6 of Eclipse Adoptium}.
+ * {@code 0.1.0 on JDK 25.0.1+8 of Eclipse Adoptium}.
  *
- * @param feature the feature version, such as 17
- * @param version the full version, such as {@code 17.0.15+6}
+ * @param feature the feature version, such as 25
+ * @param version the full version, such as {@code 25.0.1+8}
  */
 @Internal
 public record Jdk(int feature, String version, String vendor) {
@@ -42,22 +41,13 @@ public record Jdk(int feature, String version, String vendor) {
         return SUFFIX.matcher(lockstepVersion).replaceFirst("");
     }
 
-    /**
-     * Rejects a file written on this JDK if the current JDK has a different feature version.
-     *
-     * @param file a description of the file, such as {@code the capsule}
-     * @param alternative what the user can do on the current JDK instead
-     */
-    public void requireSameFeature(String file, String alternative) {
-        if (feature != current().feature) {
-            throw new InvalidInputException(
-                    difference(file) + ". A library with its own threads runs differently on each"
-                            + " feature version: set JAVA_HOME to a JDK " + feature + ", or " + alternative);
-        }
+    /** Returns whether the current JDK has another feature version, on which a library with its own threads runs differently. */
+    public boolean isOfOtherFeature() {
+        return feature != current().feature;
     }
 
     /** Returns a message that names this JDK, which wrote the file, and the current one. */
-    String difference(String file) {
+    public String difference(String file) {
         return file + " was written on " + text() + "; this is " + current().text();
     }
 

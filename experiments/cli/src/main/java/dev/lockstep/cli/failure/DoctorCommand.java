@@ -54,6 +54,7 @@ import picocli.CommandLine.Parameters;
             "Exit codes: 0 the runs are the same, 1 they differ, 2 bad input."
         })
 public final class DoctorCommand extends Subcommand {
+    private static final int OLDEST_JDK = 25;
 
     @Parameters(paramLabel = "SCENARIO", description = "A YAML file or a name from 'lockstep list experiments'.")
     private String scenario = "";
@@ -132,17 +133,19 @@ public final class DoctorCommand extends Subcommand {
     }
 
     /**
-     * Rejects a JDK of another feature version if the run depends on the JDK, because the difference would be mistaken
-     * for nondeterminism.
+     * Rejects a JDK that cannot load Lockstep's classes. If the run depends on the JDK, also rejects another feature version,
+     * because the difference would be mistaken for nondeterminism.
      */
     private static void requireComparable(Path jdk, Scenario scenario) {
         int own = Runtime.version().feature();
         int other = ChildJvmRun.featureVersion(jdk).orElse(own);
         if (other != own && Runner.dependsOnJdk(scenario)) {
             throw new InvalidInputException("--jdk " + jdk + " must be a JDK " + own + ", but is a JDK " + other
-                    + ": a library"
-                    + " with its own threads runs differently on each feature version. To check it on JDK " + other
-                    + ", set JAVA_HOME to that and omit --jdk");
+                    + ": a library with its own threads runs differently on each feature version");
+        }
+        if (other < OLDEST_JDK) {
+            throw new InvalidInputException(
+                    "--jdk " + jdk + " must be a JDK " + OLDEST_JDK + " or newer, but is a JDK " + other);
         }
     }
 

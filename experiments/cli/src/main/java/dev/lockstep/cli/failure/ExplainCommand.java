@@ -73,7 +73,6 @@ public final class ExplainCommand extends Subcommand {
         int logLimit = logLimit();
         Capsule capsule = Capsule.read(file);
         capsule.classDifference().ifPresent(difference -> session.messages().println("note: " + difference));
-        capsule.requireCompatibleJdk();
         PrintStream out = session.out();
         Recording recording;
         try (ConsoleProgress progress = session.progress(ConsoleProgress.Unit.VIRTUAL_TIME)) {

@@ -87,7 +87,6 @@ public final class ReplayCommand extends Subcommand {
         }
         Path file = target.file == null ? Path.of("") : target.file;
         Capsule capsule = Capsule.read(file);
-        capsule.requireCompatibleJdk();
         try (Exports exports = export.parse(session, null, picture.files())) {
             if (exports.isRequested()) {
                 exports.begin(capsule.resolvedScenario(), 1);

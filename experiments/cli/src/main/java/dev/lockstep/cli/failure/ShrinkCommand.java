@@ -69,7 +69,6 @@ public final class ShrinkCommand extends Subcommand {
         ShrinkLimits limits = new ShrinkLimits(runs, budget(), workers.count());
         Capsule capsule = Capsule.read(file);
         capsule.classDifference().ifPresent(difference -> session.messages().println("note: " + difference));
-        capsule.requireCompatibleJdk();
         if (capsule.showsAssertion()) {
             throw new InvalidInputException("file=" + file
                     + " must record a failed check, but records a test assertion, which only that test can evaluate");
