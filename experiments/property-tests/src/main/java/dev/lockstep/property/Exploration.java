@@ -218,7 +218,7 @@ public final class Exploration {
         boolean isExpensive = failed.deployment().capabilities().isExpensive();
         long affordable = SHRINKING_EVENTS / Math.max(1, capsule.violation().event());
         int mostRuns =
-                isExpensive ? MIN_SHRINKING_RUNS : (int) Math.clamp(affordable, MIN_SHRINKING_RUNS, MAX_SHRINKING_RUNS);
+                isExpensive ? MIN_SHRINKING_RUNS : Math.clamp(affordable, MIN_SHRINKING_RUNS, MAX_SHRINKING_RUNS);
         Shrinker shrinker = new Shrinker(new ShrinkLimits(mostRuns, shrinkingTime, workers))
                 .boundingFirstRun(true)
                 .showing(progress);
