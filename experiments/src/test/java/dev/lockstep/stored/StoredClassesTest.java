@@ -159,14 +159,16 @@ class StoredClassesTest {
         Project.compileServer(project.path(""), source -> source);
         assertThatThrownBy(() -> Simulations.replay(file)).hasMessageContaining("violation of linearizability");
 
-        Project.compileServer(project.path(""), source -> source.replace("FIXED &&", ""));
-        project.acceptUndecided();
+        Project fixed = new Project(directory.resolve("fixed"));
+        Project.compileServer(fixed.path(""), source -> source.replace("FIXED &&", ""));
+        fixed.acceptUndecided();
+        Path copy = Files.copy(file, fixed.path(CAPSULE));
         String[] undecided = {"UNDECIDED", "4c4e9e5ab", "on JDK 17, and threads run differently"};
 
-        assertThat(Capsule.read(file).classDifference()).isPresent();
-        assertThatThrownBy(() -> Simulations.replay(file)).hasMessageContainingAll(undecided);
+        assertThat(Capsule.read(copy).classDifference()).isPresent();
+        assertThatThrownBy(() -> Simulations.replay(copy)).hasMessageContainingAll(undecided);
         for (String command : List.of("replay", "shrink --runs=2")) {
-            assertThat(project.lockstep(command, file).replaceAll("\s+", " "))
+            assertThat(fixed.lockstep(command, copy).replaceAll("\\s+", " "))
                     .contains(undecided)
                     .doesNotContain("JAVA_HOME");
         }
