@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.example.guests.programs.LanguagePrograms;
 import org.example.guests.programs.Program;
 import org.example.guests.programs.SocketCases;
 import org.example.guests.programs.VaryingObservations;
@@ -42,7 +43,6 @@ class DifferentialTest {
     private static final List<String> OTHER_MACHINE = List.of(
             "-XX:+UnlockExperimentalVMOptions",
             "-XX:hashCode=3",
-            "-XX:-VMContinuations",
             "-Duser.language=tr",
             "-Duser.country=TR",
             "-Duser.timezone=Pacific/Chatham",
@@ -133,6 +133,16 @@ class DifferentialTest {
         command.addAll(java(OTHER_MACHINE, SecondJvm.class));
         Properties other = resultsOf(command, directory, "the machine's input\n");
         return allCases().stream().map(program -> comparison(program, other.getProperty(program.toString())));
+    }
+
+    @Tag("ci")
+    @TestFactory
+    Stream<DynamicTest> guestsRepeatOnAJvmWithoutContinuations(@TempDir Path directory) {
+        List<String> options =
+                List.of("-XX:+UnlockExperimentalVMOptions", "-XX:-VMContinuations", "-Dprograms=Language");
+        Properties other = resultsOf(java(options, SecondJvm.class), directory, "");
+        return Case.allIn(LanguagePrograms.class)
+                .map(program -> comparison(program, other.getProperty(program.toString())));
     }
 
     @TestFactory
