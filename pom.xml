@@ -60,7 +60,7 @@
     <test.forks>1</test.forks>
     <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.jit>
     <test.reports>surefire-reports</test.reports>
-    <!-- DuckDB loads a native library, and Kryo and Netty use sun.misc.Unsafe. Without these options, JDK 24 and newer warn of both. -->
+    <!-- DuckDB loads a native library, and Kryo and Netty use sun.misc.Unsafe. Without these options, the JVM warns of both. -->
     <jvm.permissions>--enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow</jvm.permissions>
     <!-- Set by the profile coverage. -->
     <test.agent/>
@@ -147,7 +147,7 @@
     <commons-math3.version>3.6.1</commons-math3.version>
     <commons-text.version>1.15.0</commons-text.version>
     <duckdb.version>2.0.1.0</duckdb.version>
-    <ecj.version>3.45.0</ecj.version>
+    <ecj.version>3.47.0</ecj.version>
     <echarts.version>5.5.0</echarts.version>
     <error-prone.version>2.54.0</error-prone.version>
     <forbiddenapis.version>3.11</forbiddenapis.version>
