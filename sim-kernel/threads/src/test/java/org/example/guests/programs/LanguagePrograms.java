@@ -161,11 +161,12 @@ public final class LanguagePrograms {
     }
 
     public static Object gatherers() {
-        Gatherer<Integer, ?, Integer> twice = Gatherer.of((_, value, next) -> next.push(value) && next.push(value));
+        Gatherer<Integer, ?, Integer> withDouble =
+                Gatherer.of((_, value, next) -> next.push(value) && next.push(2 * value));
         return IntStream.range(0, 5)
                 .boxed()
                 .parallel()
-                .gather(twice.andThen(Gatherers.scan(() -> 0, Integer::sum)))
+                .gather(withDouble.andThen(Gatherers.scan(() -> 0, Integer::sum)))
                 .gather(Gatherers.windowSliding(3))
                 .gather(Gatherers.fold(() -> "", (text, window) -> text + window))
                 .toList();
