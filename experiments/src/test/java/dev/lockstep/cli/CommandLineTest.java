@@ -261,7 +261,7 @@ class CommandLineTest {
                 "run nonsense | file not found: scenario=nonsense must be a YAML file",
                 "rnu echo-test | did you mean run",
                 "run echo-test --sed 4 | --seed",
-                "run echo-test --seed x | '--seed': x must be an integer",
+                "run echo-test --seed x | '''--seed'': x must be an integer'",
                 "run | Missing required parameter: 'SCENARIO'",
                 "run echo-test --set nodes | --set nodes must have the form path=value",
                 "run echo-test --set nodes=abc | nodes=abc must be an integer",
