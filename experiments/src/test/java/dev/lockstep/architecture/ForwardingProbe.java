@@ -1,5 +1,6 @@
 package dev.lockstep.architecture;
 
+import com.esotericsoftware.kryo.kryo5.objenesis.ObjenesisStd;
 import com.google.common.base.Throwables;
 import com.google.common.primitives.Primitives;
 import com.google.common.reflect.TypeToken;
@@ -90,8 +91,14 @@ final class ForwardingProbe {
         Constructor<?> constructor = Collections.max(
                 List.of(type.getDeclaredConstructors()), Comparator.comparingInt(Constructor::getParameterCount));
         constructor.setAccessible(true);
-        Object instance = constructor.newInstance(arguments(constructor, TypeToken.of(type), 0));
-        return withDelegates(instance);
+        Object[] arguments = arguments(constructor, TypeToken.of(type), 0);
+        // an inner class rejects a null for its enclosing instance
+        if (arguments.length > 0
+                && arguments[0] == null
+                && constructor.getParameterTypes()[0] == type.getEnclosingClass()) {
+            arguments[0] = new ObjenesisStd().newInstance(type.getEnclosingClass());
+        }
+        return withDelegates(constructor.newInstance(arguments));
     }
 
     private Object withDelegates(Object instance) throws ReflectiveOperationException {

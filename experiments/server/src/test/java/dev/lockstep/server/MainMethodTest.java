@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.hosting.UnsupportedGuestException;
+import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.Scenario;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -89,7 +90,9 @@ final class MainMethodTest {
         LoggedRun first = run("Compact");
         LoggedRun second = run("Compact");
 
-        assertThat(first.result().violations()).isEmpty();
+        assertThat(first.result().status())
+                .as("without clients, only a failure has a verdict")
+                .isEqualTo(CheckStatus.NOT_RUN);
         assertThat(first.lines()).singleElement().asString().matches("\\[(\\[(\\d+(, )?){4}](, )?){3}]");
         assertThat(second.lines()).isEqualTo(first.lines());
         assertThat(second.result().fingerprint()).isEqualTo(first.result().fingerprint());
