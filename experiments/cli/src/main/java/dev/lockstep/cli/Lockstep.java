@@ -97,7 +97,7 @@ public final class Lockstep {
     public static void main(String[] args) {
         // no command opens a window, and a figure must not depend on a display
         System.getProperties().putIfAbsent("java.awt.headless", "true");
-        HeapGrowth.limitIfRequested();
+        GarbageLimit.enforceIfRequested();
         boolean isInteractive = Terminal.isStandardOutputTerminal();
         StandardOutput stdout = StandardOutput.ofProcess();
         PrintStream out = new PrintStream(stdout, false, StandardCharsets.UTF_8);

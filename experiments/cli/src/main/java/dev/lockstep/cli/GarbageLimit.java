@@ -9,23 +9,23 @@ import java.time.Duration;
  * <p>A full collection is requested once the used heap exceeds its initial size plus twice what the last one left. With 300 MB at the
  * start and 100 MB alive, that is at 500 MB. The cost of collecting thus stays proportional to the garbage.
  */
-final class HeapGrowth {
+final class GarbageLimit {
     /** The launcher sets this property if it has chosen the collector and the heap, and nothing is measured in real time. */
-    private static final String PROPERTY = "lockstep.limitHeapGrowth";
+    private static final String PROPERTY = "lockstep.limitGarbage";
 
     private static final Duration PERIOD = Duration.ofMillis(250);
 
     private final long initialBytes;
     private long liveBytes;
 
-    HeapGrowth(long initialBytes) {
+    GarbageLimit(long initialBytes) {
         this.initialBytes = initialBytes;
     }
 
-    static void limitIfRequested() {
+    static void enforceIfRequested() {
         if (Boolean.getBoolean(PROPERTY)) {
-            HeapGrowth growth = new HeapGrowth(Runtime.getRuntime().totalMemory());
-            Thread.ofPlatform().name("lockstep-heap").daemon().start(growth::watch);
+            GarbageLimit limit = new GarbageLimit(Runtime.getRuntime().totalMemory());
+            Thread.ofPlatform().name("lockstep-heap").daemon().start(limit::watch);
         }
     }
 
