@@ -61,6 +61,7 @@ class ServiceEvidenceTest {
                 "options.fails=true; faults=[crash: {node: 3, at: 500ms}]",
                 "options.fails=true; faults=[isolate: {node: 3, at: 500ms, lasts: 19s}]; network.ordering=DATAGRAM",
                 "options.fails=true; groups=2; nodes=6; clients=4; faults=[partition: {groups: [[0, 1, 2], [3, 4, 5]], at: 500ms}]",
+                "options.fails=true; options.givesUp=true; faults=[degrade: {at: 0s, lasts: 20s, delay: 1ms}]",
                 "network.loss=0.02",
                 "network.loss=0.02; options.givesUp=true",
                 "network.loss=0.02; options.givesUp=true; options.fails=true",
@@ -72,6 +73,15 @@ class ServiceEvidenceTest {
             })
     void aStoreThatNeglectsEveryTwentiethRequestDoesNotPass(String changes) {
         assertUndecided("options.victims=EVERY_TWENTIETH; " + changes, "requests failed, got no response or took over");
+    }
+
+    @Test
+    void aDelayExcusesNoPromptFailure() {
+        Scenario scenario = scenario("options={victims: EVERY_TWENTIETH, fails: true, givesUp: true}; "
+                + "faults=[degrade: {at: 0s, lasts: 20s, delay: 1ms}]");
+
+        assertThat(progress(Runner.prepare(scenario, 1).withoutCalmRepeat()).status())
+                .isEqualTo(CheckStatus.UNDECIDED);
     }
 
     @Test
