@@ -126,7 +126,7 @@ public final class OpenRuns {
                 .mapToLong(check -> check.runs().undecided())
                 .sum();
         long unrelated = summary.checks().stream()
-                .filter(check -> !isKnown(check.name(), check.reason()) && !check.hasSeveralReasons())
+                .filter(check -> !isKnown(check.name(), check.reason()))
                 .mapToLong(check -> check.runs().undecided())
                 .max()
                 .orElse(0);

@@ -6,6 +6,7 @@ import static dev.lockstep.scenario.CheckStatus.UNDECIDED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.lockstep.data.RecordCopy;
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckSummary;
@@ -97,6 +98,11 @@ class RepeatsTest {
         RunResult result = Runner.run(scenario, 3);
 
         assertThat(OpenRuns.count(scenario, CheckSummary.of(result.checks()))).isOne();
+        List<CheckResult> withOtherReason = result.checks().stream()
+                .map(check -> check.name().equals("recovery") ? RecordCopy.with(check, "reason", "another") : check)
+                .toList();
+        assertThat(OpenRuns.count(scenario, CheckSummary.of(result.checks()).plus(withOtherReason)))
+                .isEqualTo(2);
         assertThat(OpenRuns.includes(MissingNode.getInstance(), OpenRuns.undecidedNames(scenario, result)))
                 .isTrue();
     }
