@@ -10,7 +10,7 @@ import java.time.Duration;
  * start and 100 MB alive, that is at 500 MB. The cost of collecting thus stays proportional to the garbage.
  */
 final class GarbageLimit {
-    /** The launcher sets this property if it has chosen the collector and the heap, and nothing is measured in real time. */
+    /** The launcher sets this property if it has chosen the collector and the heap, except for the commands that only measure real time. */
     private static final String PROPERTY = "lockstep.limitGarbage";
 
     private static final Duration PERIOD = Duration.ofMillis(250);
