@@ -13,6 +13,8 @@ import dev.lockstep.protocol.Outcome;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.protocol.RecordMessage;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -40,6 +42,7 @@ public final class NeglectfulProtocol implements Protocol<NeglectfulProtocol.Opt
      *
      * @param fails whether a neglected operation fails instead of staying pending
      * @param givesUp whether a reply after the timeout counts as a failure
+     * @param timesOut whether a neglected operation is abandoned after the timeout instead of staying pending
      * @param syncsWrites whether a replica syncs each request to its disk
      */
     public record Options(
@@ -49,6 +52,7 @@ public final class NeglectfulProtocol implements Protocol<NeglectfulProtocol.Opt
             Duration until,
             Duration timeout,
             boolean givesUp,
+            boolean timesOut,
             boolean syncsWrites) {}
 
     private record Call(long id, long sentNanos) implements RecordMessage {}
@@ -61,7 +65,7 @@ public final class NeglectfulProtocol implements Protocol<NeglectfulProtocol.Opt
     @Override
     public Options defaultOptions() {
         return new Options(
-                Victims.NONE, false, Duration.ZERO, Duration.ofHours(1), Duration.ofMillis(100), false, false);
+                Victims.NONE, false, Duration.ZERO, Duration.ofHours(1), Duration.ofMillis(100), false, false, false);
     }
 
     @Override
@@ -104,7 +108,12 @@ public final class NeglectfulProtocol implements Protocol<NeglectfulProtocol.Opt
     @Override
     public Node client(Options options, Cluster cluster, NodeContext context) {
         Set<Long> pending = new TreeSet<>();
+        Deque<Call> neglected = new ArrayDeque<>();
         return (Receiver) (node, from, message) -> {
+            long expiredNanos = node.monotonicNanos() - options.timeout().toNanos();
+            while (!neglected.isEmpty() && neglected.element().sentNanos < expiredNanos) {
+                node.emit(new ClientEvent.Abandoned(neglected.remove().id, "timeout"));
+            }
             if (message instanceof Invoke invoke) {
                 boolean isUnsupported = invoke.operation() instanceof KeyValueOperation.Append;
                 if (!isUnsupported && !neglects(options, cluster, node, invoke)) {
@@ -114,6 +123,8 @@ public final class NeglectfulProtocol implements Protocol<NeglectfulProtocol.Opt
                     }
                 } else if (isUnsupported || options.fails()) {
                     node.emit(new ClientEvent.Failed(invoke.operationId(), "neglected"));
+                } else if (options.timesOut()) {
+                    neglected.add(new Call(invoke.operationId(), node.monotonicNanos()));
                 }
             } else if (message instanceof Call call && pending.remove(call.id)) {
                 boolean isLate = node.monotonicNanos() - call.sentNanos

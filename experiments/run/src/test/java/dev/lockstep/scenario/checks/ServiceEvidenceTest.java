@@ -6,6 +6,7 @@ import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
+import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
@@ -78,10 +79,44 @@ class ServiceEvidenceTest {
     @Test
     void aDelayExcusesNoPromptFailure() {
         Scenario scenario = scenario("options={victims: EVERY_TWENTIETH, fails: true, givesUp: true}; "
-                + "faults=[degrade: {at: 0s, lasts: 20s, delay: 1ms}]");
+                + "faults=[degrade: {at: 0s, lasts: 20s, delay: 10ms}]");
 
         assertThat(progress(Runner.prepare(scenario, 1).withoutCalmRepeat()).status())
                 .isEqualTo(CheckStatus.UNDECIDED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "degrade: {at: 0s, lasts: 20s, delay: 4ms}",
+                "delayMessages: {type: Call, at: 0s, lasts: 20s, delay: 4ms}",
+                "degrade: {at: 0s, lasts: 20s, duplicate: 0.1}",
+                "degrade: {at: 0s, lasts: 20s, bandwidth: 1Gbps}",
+                "degrade: {at: 0s, lasts: 20s, delay: 1ms}, degrade: {at: 1s, lasts: 1s, delay: 60ms}"
+            })
+    void aFaultThatIsHarmlessForTheTimeoutExcusesNone(String faults) {
+        Scenario scenario =
+                scenario("options={victims: EVERY_TWENTIETH, timesOut: true, givesUp: true}; faults=[" + faults + "]");
+
+        CheckResult check = progress(Runner.prepare(scenario, 1).withoutCalmRepeat());
+
+        assertThat(check.status()).isEqualTo(CheckStatus.UNDECIDED);
+        assertThat(check.reason()).contains("requests failed");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "degrade: {at: 2s, lasts: 3s, delay: 60ms}",
+                "degrade: {at: 2s, lasts: 3s, delay: {exponential: {mean: 100ms}}}",
+                "degrade: {at: 2s, lasts: 3s, delay: 30ms}, degrade: {at: 3s, lasts: 3s, delay: 30ms}",
+                "degrade: {at: 2s, lasts: 3s, bandwidth: 10kbps}"
+            })
+    void aCorrectStorePassesAlthoughAFaultMakesItsRequestsTimeOut(String faults) {
+        RunResult result = Runner.run(scenario("options.givesUp=true; faults=[" + faults + "]"), 1);
+
+        assertThat(result.operations().abandoned()).isGreaterThan(12);
+        assertThat(result.status()).isEqualTo(CheckStatus.PASSED);
     }
 
     @Test
