@@ -43,10 +43,7 @@ public final class OpenRuns {
         return scenario.checks().undecided() != UndecidedChecks.REPORT
                 && switch (CheckStatus.of(checks)) {
                     case PASSED, FAILED -> false;
-                    case UNDECIDED ->
-                        checks.stream()
-                                .anyMatch(check -> check.status() == CheckStatus.UNDECIDED
-                                        && !isKnown(check.name(), check.reason()));
+                    case UNDECIDED -> !KnownFailure.explains(checks);
                     case NOT_RUN ->
                         checks.stream().anyMatch(check -> isEnabled(scenario, check.name(), check.reason()));
                 };
@@ -111,29 +108,15 @@ public final class OpenRuns {
         return undecided.stream().anyMatch(check -> check.startsWith(KnownFailure.PREFIX));
     }
 
-    /** Returns the number of open runs, as far as their totals show it. A known failure excuses only the checks that it has affected. */
+    /** Returns the number of open runs. A known failure excuses only the checks that it has affected. */
     public static long count(Scenario scenario, CheckSummary summary) {
         if (scenario.checks().undecided() == UndecidedChecks.REPORT) {
             return 0;
         }
-        long withKnownFailure = summary.checks().stream()
-                .filter(check -> check.name().startsWith(KnownFailure.PREFIX))
-                .mapToLong(check -> check.runs().undecided())
-                .max()
-                .orElse(0);
-        long unexplained = summary.checks().stream()
-                .filter(check -> !isKnown(check.name(), check.reason()) || check.hasSeveralReasons())
-                .mapToLong(check -> check.runs().undecided())
-                .sum();
-        long unrelated = summary.checks().stream()
-                .filter(check -> !isKnown(check.name(), check.reason()))
-                .mapToLong(check -> check.runs().undecided())
-                .max()
-                .orElse(0);
-        long undecided = summary.runs().undecided() - withKnownFailure;
         boolean hasEnabled = summary.checks().stream()
                 .anyMatch(check -> check.runs().passed() > 0 || isEnabled(scenario, check.name(), check.reason()));
-        return Math.max(unrelated, withKnownFailure == 0 ? undecided : Math.min(undecided, unexplained))
+        return summary.runs().undecided()
+                - summary.known()
                 + (hasEnabled ? summary.runs().notRun() : 0);
     }
 
@@ -145,11 +128,7 @@ public final class OpenRuns {
     /** The check of progress is on by default, also where there are no requests. */
     private static boolean isEnabled(Scenario scenario, String check, String reason) {
         return !NotEnabled.includes(reason)
-                && !isKnown(check, reason)
+                && !KnownFailure.isNamedIn(check, reason)
                 && (!check.equals(Watchdog.NAME) || scenario.checks().hasSetWatchdog());
-    }
-
-    private static boolean isKnown(String check, String reason) {
-        return check.startsWith(KnownFailure.PREFIX) || reason.startsWith(KnownFailure.PREFIX);
     }
 }

@@ -62,6 +62,6 @@ public record RequiredChecks(Scenario scenario, CheckSummary summary) {
     }
 
     private static boolean isAboutKnownFailure(Total check) {
-        return check.name().startsWith(KnownFailure.PREFIX) || check.reason().startsWith(KnownFailure.PREFIX);
+        return KnownFailure.isNamedIn(check.name(), check.reason());
     }
 }

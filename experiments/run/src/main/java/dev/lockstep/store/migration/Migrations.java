@@ -32,6 +32,7 @@ public final class Migrations {
     public static final List<Migration> EXPLORATION = List.of(
             // a hash of the subject, which no other release can compute
             new Migration(3, file -> file.remove("hunted")),
+            new Migration(4, Migrations::countNoKnownRuns),
             ofEveryVersion(StoredRevision::stateInExploration),
             ofEveryVersion(file -> fillInScenario(file.path("subject"))));
 
@@ -47,6 +48,13 @@ public final class Migrations {
                 ofEveryVersion(file -> StoredRevision.stateInSweep(file, columns)),
                 new Migration(2, StoredRevision::stateSelected),
                 ofEveryVersion(file -> OmittedFields.fillInWritten(file.path(SCENARIO), revisionOf(file))));
+    }
+
+    /** The totals of the checks do not show which undecided runs had only a known failure, so all of them count as open. */
+    private static void countNoKnownRuns(ObjectNode exploration) {
+        if (exploration.get("checks") instanceof ObjectNode checks) {
+            checks.put("known", 0);
+        }
     }
 
     /** A capsule within the {@code ahead.jsonl} of a sweep had {@code check} and {@code rate} one level down. */

@@ -92,6 +92,21 @@ class RepeatsTest {
     }
 
     @Test
+    void aCheckCountsAsOpenInExactlyTheRunsInWhichNoKnownFailureIsItsReason() {
+        CheckResult occurred = new CheckResult("known failure stop", UNDECIDED, null, "", "");
+        List<CheckResult> known =
+                List.of(occurred, new CheckResult("progress", UNDECIDED, null, "", "known failure stop occurred"));
+        List<CheckResult> open = List.of(occurred, new CheckResult("progress", UNDECIDED, null, "", "too slow"));
+
+        CheckSummary summary = CheckSummary.of(known)
+                .plus(open)
+                .merge(CheckSummary.of(open).plus(known).plus(known));
+
+        assertThat(OpenRuns.count(scenario("duration=5s"), summary)).isEqualTo(2);
+        assertThat(summary.checks().getLast().reason()).isEqualTo("too slow (among other reasons)");
+    }
+
+    @Test
     void aKnownFailureDoesNotExcuseACheckThatIsUndecidedForAnotherReason() {
         Scenario scenario = scenario("options={victims: ALL, from: 7s}; faults=[crash: {node: 2, at: 1s}]; "
                 + "checks={recovery: 5s, known: [{name: stop, check: progress, message: no operation of client}]}");
