@@ -35,6 +35,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name its simple name, or that of its supertype if it is anonymous
  * @param fields its readable instance fields, including inherited ones; key fields first
+ * @param referenceFields those of them that are not primitive
+ * @param digestFields those of them that are named like a digest
  * @param keyFields the number of key fields
  * @param hasOwnText whether its author wrote a {@code toString} method
  * @param isValue whether it also has an {@code equals} method, so that its string represents all of its state
@@ -48,6 +50,8 @@ import org.jspecify.annotations.Nullable;
 record ClassShape(
         String name,
         List<Field> fields,
+        List<Field> referenceFields,
+        List<Field> digestFields,
         int keyFields,
         boolean hasOwnText,
         boolean isValue,
@@ -84,6 +88,8 @@ record ClassShape(
             } catch (LinkageError | NoSuchMethodException missingDependency) {
                 return new ClassShape(
                         type.getName() + " " + ContentText.UNREADABLE,
+                        List.of(),
+                        List.of(),
                         List.of(),
                         0,
                         false,
@@ -189,6 +195,10 @@ record ClassShape(
         return new ClassShape(
                 nameOf(type),
                 List.copyOf(fields),
+                fields.stream().filter(field -> !field.getType().isPrimitive()).toList(),
+                fields.stream()
+                        .filter(field -> Digests.isDigestName(field.getName()))
+                        .toList(),
                 keyFields,
                 hasOwnText,
                 hasOwnText && hasEquals,

@@ -4,6 +4,7 @@ import com.google.common.collect.Iterators;
 import com.google.common.collect.Sets;
 import dev.lockstep.node.Message;
 import dev.lockstep.protocol.Operation;
+import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -63,9 +64,14 @@ public final class Digests {
 
     /** Returns whether a field holds a digest. */
     public static boolean isDigest(String field, @Nullable Object value) {
-        if (!(value instanceof Long number) || (number > -MIN_MAGNITUDE && number < MIN_MAGNITUDE)) {
-            return false;
-        }
+        return value instanceof Long number && isLarge(number) && isDigestName(field);
+    }
+
+    private static boolean isLarge(long number) {
+        return number <= -MIN_MAGNITUDE || number >= MIN_MAGNITUDE;
+    }
+
+    static boolean isDigestName(String field) {
         return IS_DIGEST_NAME.computeIfAbsent(
                 field, name -> DIGEST_NAME.matcher(name).matches());
     }
@@ -122,20 +128,10 @@ public final class Digests {
         int misses = missesByType.getOrDefault(message.getClass(), 0);
         List<Map.Entry<Long, Object>> holders = new ArrayList<>();
         boolean[] mayHaveCommands = {!contents.isEmpty()};
-        Parts.visit(message, (_, part) -> {
+        Parts.visitObjects(message, (_, part) -> {
             mayHaveCommands[0] |= part instanceof Operation;
             if (!ClassShape.isScalar(part)) {
-                Parts.fields(part, (field, value) -> {
-                    if (!isDigest(field, value)) {
-                        return;
-                    }
-                    if (part instanceof Record || part instanceof Message) {
-                        holdersByDigest.putIfAbsent((Long) value, part);
-                    }
-                    if (field.equals("digest") || (field.equals("hash") && part instanceof Record)) {
-                        holders.add(Map.entry((Long) value, part));
-                    }
-                });
+                learnFields(part, holders);
             }
             return !(part instanceof Operation);
         });
@@ -148,6 +144,20 @@ public final class Digests {
                 List<Operation> commands = commandsIn(holder.getValue());
                 if (!commands.isEmpty()) {
                     contents.put(holder.getKey(), commands);
+                }
+            }
+        }
+    }
+
+    /** Records the digests in the fields of an object. Those that may be of the object's own content are added to a list. */
+    private void learnFields(Object part, List<Map.Entry<Long, Object>> holders) {
+        for (Field field : ClassShape.of(part).digestFields()) {
+            if (ClassShape.read(field, part) instanceof Long digest && isLarge(digest)) {
+                if (part instanceof Record || part instanceof Message) {
+                    holdersByDigest.putIfAbsent(digest, part);
+                }
+                if (field.getName().equals("digest") || (field.getName().equals("hash") && part instanceof Record)) {
+                    holders.add(Map.entry(digest, part));
                 }
             }
         }

@@ -5,6 +5,7 @@ import java.lang.reflect.Field;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,7 @@ public final class Parts {
     private static final int MAX_DEPTH = 10;
 
     private final Visitor visitor;
+    private final boolean skipsPrimitives;
     private int remaining = MAX_PARTS;
 
     /** Receives the parts of a value. */
@@ -30,13 +32,19 @@ public final class Parts {
         boolean visit(String name, Object part);
     }
 
-    private Parts(Visitor visitor) {
+    private Parts(Visitor visitor, boolean skipsPrimitives) {
         this.visitor = visitor;
+        this.skipsPrimitives = skipsPrimitives;
     }
 
     /** Visits a value and its parts, except those that are null or cannot be read. */
     public static void visit(@Nullable Object value, Visitor visitor) {
-        new Parts(visitor).visit("", value, 0);
+        new Parts(visitor, false).visit("", value, 0);
+    }
+
+    /** Like {@link #visit}, but does not read primitive fields and arrays, which make up most of a message. */
+    static void visitObjects(Object value, Visitor visitor) {
+        new Parts(visitor, true).visit("", value, 0);
     }
 
     /** Passes the name and value of each field that is not null to the reader. */
@@ -81,16 +89,26 @@ public final class Parts {
     }
 
     private void descend(String name, Object part, int depth) {
-        Map<?, ?> map = ClassShape.asMap(part);
-        Iterable<?> elements = map != null ? map.values() : ClassShape.elementsOf(part);
-        if (elements != null) {
+        ClassShape shape = ClassShape.of(part);
+        if (shape.isContainer()) {
+            Class<?> component = part.getClass().getComponentType();
+            if (skipsPrimitives && component != null && component.isPrimitive()) {
+                return;
+            }
+            Iterable<?> elements =
+                    part instanceof Map<?, ?> map ? map.values() : Objects.requireNonNull(ClassShape.elementsOf(part));
             for (Iterator<?> items = elements.iterator(); remaining > 0 && items.hasNext(); ) {
                 visit(name, items.next(), depth);
             }
         } else if (part instanceof EncodedMessage<?> encoded) {
             visit(name, encoded.copy(), depth);
-        } else if (!ClassShape.of(part).isInfrastructure()) {
-            fields(part, (field, value) -> visit(field, value, depth));
+        } else if (!shape.isInfrastructure()) {
+            for (Field field : skipsPrimitives ? shape.referenceFields() : shape.fields()) {
+                Object value = ClassShape.read(field, part);
+                if (value != null) {
+                    visit(field.getName(), value, depth);
+                }
+            }
         }
     }
 }
