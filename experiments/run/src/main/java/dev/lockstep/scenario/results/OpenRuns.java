@@ -116,7 +116,7 @@ public final class OpenRuns {
         boolean hasEnabled = summary.checks().stream()
                 .anyMatch(check -> check.runs().passed() > 0 || isEnabled(scenario, check.name(), check.reason()));
         return summary.runs().undecided()
-                - summary.known()
+                - summary.knownOnly()
                 + (hasEnabled ? summary.runs().notRun() : 0);
     }
 

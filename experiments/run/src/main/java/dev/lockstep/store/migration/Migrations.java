@@ -53,7 +53,7 @@ public final class Migrations {
     /** The totals of the checks do not show which undecided runs had only a known failure, so all of them count as open. */
     private static void countNoKnownRuns(ObjectNode exploration) {
         if (exploration.get("checks") instanceof ObjectNode checks) {
-            checks.put("known", 0);
+            checks.put("knownOnly", 0);
         }
     }
 
