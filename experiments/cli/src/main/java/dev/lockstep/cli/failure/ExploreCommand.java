@@ -305,8 +305,7 @@ public final class ExploreCommand extends Subcommand {
             if (protocol.isPresent() && Catalog.named(name).isEmpty()) {
                 String known = Protocols.named(name).name();
                 Scenario usual = isExhaustive ? StartingPoint.small(known) : StartingPoint.of(known, assignments);
-                ScenarioTree tree = ScenarioTree.of(usual);
-                Scenario assigned = tree.with(assignments).bind();
+                Scenario assigned = StartingPoint.assigned(usual, assignments);
                 return new Source(assigned, Pins.of(assigned, assignments));
             }
             if (Catalog.named(name).isEmpty() && !name.contains(".") && !Files.exists(Path.of(name))) {

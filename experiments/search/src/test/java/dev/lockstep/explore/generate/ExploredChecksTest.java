@@ -56,6 +56,19 @@ class ExploredChecksTest {
     }
 
     @Tag("ci")
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aClusterWithoutClientsIsDecidedByItsInvariants(boolean isFromName) {
+        Pins pins = new Pins(List.of("clients=0"));
+        Scenario byName = StartingPoint.assigned(StartingPoint.of("raft"), pins.assignments());
+        HuntPlan plan = isFromName
+                ? Explorations.plan(byName, pins, StrategyName.GUIDED, 6)
+                : Explorations.plan("{protocol: raft, clients: 0}", StrategyName.GUIDED, 6);
+
+        assertThat(Explorations.run(plan).checks().runs().passed()).isEqualTo(6);
+    }
+
+    @Tag("ci")
     @Test
     void aFileThatFailsUndecidedRunsIsStillExploredUnderLoad() {
         String yaml = "{protocol: raft, nodes: 3, checks: {undecided: FAIL}}";
