@@ -19,6 +19,8 @@ set "BOTH=AggressiveHeap VMOptionsFile XX:Flags @"
 for %%w in (%BOTH% +UseSerialGC +UseParallelGC +UseG1GC +UseZGC +UseShenandoahGC +UseEpsilonGC) do call :clear_if_given %%w COLLECTOR
 for %%w in (%BOTH% -Xmn -Xms -Xmx HeapSize NewSize OldSize NewRatio MaxRAM RAMPercentage RAMFraction) do call :clear_if_given %%w HEAP
 endlocal & set "COLLECTOR=%COLLECTOR%" & set "HEAP=%HEAP%"
+rem The old generation would grow with the garbage; see GarbageLimit.java.
+if defined COLLECTOR if defined HEAP set "HEAP=%HEAP% -Dlockstep.limitGarbage=true"
 rem The build ends before the optimizing compiler pays off.
 set "MAVEN_OPTS=-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m %MAVEN_OPTS%"
 rem .mvn\jvm.config names a collector, and the JVM rejects two.

@@ -21,6 +21,9 @@ public final class FatalErrorHandler implements Thread.UncaughtExceptionHandler 
     /** One window more than the limit for a {@code serve} job, so that the job is stopped and the server survives. */
     private static final int THRASHING_WINDOWS = 2;
 
+    /** The launchers set this property if they have chosen the collector and the heap. */
+    private static final String LIMIT_GARBAGE = "lockstep.limitGarbage";
+
     private final Terminal terminal;
     private final Runtime runtime = Runtime.getRuntime();
     private final AtomicBoolean isWatchingHeap = new AtomicBoolean();
@@ -46,7 +49,8 @@ public final class FatalErrorHandler implements Thread.UncaughtExceptionHandler 
     void watchHeap(OutOfMemory ofCommand) {
         outOfMemory = ofCommand;
         if (!isWatchingHeap.getAndSet(true)) {
-            HeapWatch.start(THRASHING_WINDOWS, () -> runtime.halt(outOfMemory.report()));
+            HeapWatch.start(
+                    THRASHING_WINDOWS, Boolean.getBoolean(LIMIT_GARBAGE), () -> runtime.halt(outOfMemory.report()));
         }
     }
 

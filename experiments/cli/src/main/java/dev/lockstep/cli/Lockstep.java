@@ -97,7 +97,6 @@ public final class Lockstep {
     public static void main(String[] args) {
         // no command opens a window, and a figure must not depend on a display
         System.getProperties().putIfAbsent("java.awt.headless", "true");
-        GarbageLimit.enforceIfRequested();
         boolean isInteractive = Terminal.isStandardOutputTerminal();
         StandardOutput stdout = StandardOutput.ofProcess();
         PrintStream out = new PrintStream(stdout, false, StandardCharsets.UTF_8);

@@ -159,7 +159,7 @@ final class Job implements ProgressListener {
     void run(Recorder recorder, Consumer<ThresholdAlert> alerts) {
         Ending ending;
         try (recorder) {
-            HeapWatch watch = HeapWatch.start(1, () -> isThrashing = true);
+            HeapWatch watch = HeapWatch.start(1, false, () -> isThrashing = true);
             try (watch) {
                 ending = execute(recorder, alerts);
             } catch (RuntimeException | LinkageError | StackOverflowError | OutOfMemoryError e) {

@@ -3,11 +3,14 @@ package dev.lockstep.execution;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Detects garbage collector thrashing. With a nearly full heap, a JVM can run back-to-back collections for minutes
  * before it throws an {@link OutOfMemoryError}. A time window counts as thrashing if the heap stayed nearly full and GC
  * pauses took nearly all of the time.
+ *
+ * <p>The same thread can enforce a {@link GarbageLimit}.
  */
 public final class HeapWatch implements AutoCloseable {
 
@@ -28,9 +31,13 @@ public final class HeapWatch implements AutoCloseable {
     private static final double PAUSED_FRACTION = 0.9;
 
     private final Thread thread;
+    private final @Nullable GarbageLimit limit;
     private volatile boolean isClosed;
 
-    private HeapWatch(int windows, Runnable action) {
+    private HeapWatch(int windows, boolean limitsGarbage, Runnable action) {
+        limit = limitsGarbage
+                ? new GarbageLimit(Runtime.getRuntime().totalMemory(), HeapWatch::usedBytes, System::gc)
+                : null;
         thread = new Thread(() -> watch(new Detector(windows), action), "lockstep-heap-watch");
         thread.setDaemon(true);
     }
@@ -39,10 +46,11 @@ public final class HeapWatch implements AutoCloseable {
      * Starts monitoring the heap.
      *
      * @param windows the number of consecutive thrashing windows that trigger the action
+     * @param limitsGarbage whether to force collections, which only the owner of the JVM may decide
      * @param action runs at most once, on the monitoring thread; it should not allocate
      */
-    public static HeapWatch start(int windows, Runnable action) {
-        HeapWatch watch = new HeapWatch(windows, action);
+    public static HeapWatch start(int windows, boolean limitsGarbage, Runnable action) {
+        HeapWatch watch = new HeapWatch(windows, limitsGarbage, action);
         watch.thread.start();
         return watch;
     }
@@ -79,14 +87,13 @@ public final class HeapWatch implements AutoCloseable {
         }
     }
 
-    private static void awaitThrashing(Detector detector) throws InterruptedException {
+    private void awaitThrashing(Detector detector) throws InterruptedException {
         // Sleep first, so that a short command never loads the management classes.
         Thread.sleep(MIN_WINDOW_MILLIS / 2);
         // the concurrent cycles of ZGC and Shenandoah are not pauses
         GarbageCollectorMXBean[] collectors = ManagementFactory.getGarbageCollectorMXBeans().stream()
                 .filter(collector -> !collector.getName().endsWith("Cycles"))
                 .toArray(GarbageCollectorMXBean[]::new);
-        Runtime runtime = Runtime.getRuntime();
         while (true) {
             long pausedMillis = pausedMillis(collectors);
             long nowMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
@@ -98,12 +105,19 @@ public final class HeapWatch implements AutoCloseable {
             for (GarbageCollectorMXBean collector : collectors) {
                 collections += collector.getCollectionCount();
             }
-            double used = (runtime.totalMemory() - runtime.freeMemory()) / (double) runtime.maxMemory();
+            double used = usedBytes() / (double) Runtime.getRuntime().maxMemory();
             if (detector.isThrashing(nowMillis, used, collections, pausedMillis)) {
                 return;
             }
+            if (limit != null) {
+                limit.enforce();
+            }
             Thread.sleep(SAMPLE_MILLIS);
         }
+    }
+
+    private static long usedBytes() {
+        return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
     }
 
     private static long pausedMillis(GarbageCollectorMXBean[] collectors) {
