@@ -33,8 +33,23 @@ final class EventDetailsTest {
     void childJvmsKeepTheOptionsThatCodeMayNeed() {
         List<String> needed = List.of("--add-opens=java.base/java.nio=ALL-UNNAMED", "-ea", "-Dzone=east");
 
-        assertThat(ChildJvmRun.inherited(needed)).isEqualTo(needed);
-        assertThat(ChildJvmRun.inherited(List.of("-Xmx8g", "-XX:+UseG1GC", "-javaagent:a.jar", "-Dlockstep.command=x")))
+        assertThat(ChildJvmRun.inherited(JvmProfile.USUAL, needed)).isEqualTo(needed);
+        assertThat(ChildJvmRun.inherited(
+                        JvmProfile.USUAL,
+                        List.of("-Xmx8g", "-XX:+UseG1GC", "-javaagent:a.jar", "-Dlockstep.command=x")))
                 .isEmpty();
+    }
+
+    @Test
+    void childJvmsKeepTheCompilerTuningButOnlyTheInterpreterUsesTheAotCache() {
+        List<String> options = List.of(
+                "-XX:Tier4CompileThreshold=60000",
+                "-XX:FreqInlineSize=100",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:AOTCache=a.aot");
+
+        assertThat(ChildJvmRun.inherited(JvmProfile.USUAL, options)).isEqualTo(options.subList(0, 2));
+        assertThat(ChildJvmRun.inherited(JvmProfile.OTHER, options)).isEqualTo(options.subList(0, 2));
+        assertThat(ChildJvmRun.inherited(JvmProfile.INTERPRETED, options)).contains("-XX:AOTCache=a.aot");
     }
 }

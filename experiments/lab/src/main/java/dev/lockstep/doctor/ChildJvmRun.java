@@ -25,6 +25,8 @@ public final class ChildJvmRun implements ComparedRun {
     private static final Pattern RELEASE = Pattern.compile("(?m)^JAVA_VERSION=\"(\\d{1,3})");
     private static final Pattern INHERITED = Pattern.compile(
             "--(add-(opens|exports|reads|modules)|enable-native-access)=.*|--enable-preview|-Xss.*"
+                    // with the default inlining, the optimizing compiler takes more CPU time than the run
+                    + "|-XX:(Tier4\\w+|FreqInlineSize|MaxInlineLevel|InlineSmallCode|LoopUnrollLimit|LoopOptsCount)=.*"
                     + "|-(ea|da|enableassertions|disableassertions)(:.*)?"
                     + "|-D(lockstep\\.(continuations|callbackBudget|callbackEffects)=|(?!lockstep\\.|com\\.sun\\.management\\.)).*");
     private static final long BYTES_PER_MEGABYTE = 1 << 20;
@@ -122,11 +124,13 @@ public final class ChildJvmRun implements ComparedRun {
         long megabytes = Math.max(MIN_MEGABYTES, Runtime.getRuntime().maxMemory() / BYTES_PER_MEGABYTE / 2);
         List<String> command = new ArrayList<>();
         command.add(jdk.resolve("bin").resolve("java").toString());
-        command.addAll(inherited(ManagementFactory.getRuntimeMXBean().getInputArguments()));
+        command.addAll(inherited(machine, ManagementFactory.getRuntimeMXBean().getInputArguments()));
         command.addAll(List.of(
                 "-XX:+UnlockExperimentalVMOptions",
                 "-XX:+IgnoreUnrecognizedVMOptions",
                 "-XX:+DisplayVMOutputToStderr",
+                // the JVM logs its warnings to standard output, which carries the events
+                "-Xlog:all=off:stdout",
                 "-Xmx" + megabytes + "m"));
         command.addAll(machine.options());
         command.addAll(List.of("-D" + ChildProcess.PROPERTY + "=" + machine.name(), "-cp", classPath, mainClass));
@@ -134,9 +138,17 @@ public final class ChildJvmRun implements ComparedRun {
         return command;
     }
 
-    /** Returns the options of this JVM that the code under test may need. Those of a profile take precedence. */
-    static List<String> inherited(List<String> options) {
-        return options.stream().filter(INHERITED.asMatchPredicate()).toList();
+    /**
+     * Returns the options of this JVM that the code under test may need, or that only save time. Those of a profile take precedence.
+     *
+     * <p>Only the interpreter gets the AOT cache, where loading classes is slowest. Cached objects can have the same identity hashes
+     * in every JVM, and cached classes would appear in the reference's {@link LoadedClasses}.
+     */
+    static List<String> inherited(JvmProfile machine, List<String> options) {
+        return options.stream()
+                .filter(option -> INHERITED.matcher(option).matches()
+                        || (machine == JvmProfile.INTERPRETED && option.startsWith("-XX:AOTCache=")))
+                .toList();
     }
 
     @Override
