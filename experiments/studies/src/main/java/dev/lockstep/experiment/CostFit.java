@@ -5,6 +5,7 @@ import dev.lockstep.calibration.fit.FitResult;
 import dev.lockstep.calibration.input.Measurements;
 import dev.lockstep.data.InputFiles;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.progress.ConsoleProgress;
 import dev.lockstep.store.EarlierResults;
 import dev.lockstep.study.calibration.FitReport;
 import dev.lockstep.views.OutcomeText;
@@ -21,11 +22,13 @@ public final class CostFit {
     private final FitResult result;
 
     private CostFit(Scenario system, Measurements measurements) {
-        result = CostFitter.fit(system, measurements, step -> {}, Thread.currentThread()::isInterrupted);
+        try (ConsoleProgress progress = new ConsoleProgress("calibrate").ticking()) {
+            result = CostFitter.fit(system, measurements, progress, Thread.currentThread()::isInterrupted);
+        }
     }
 
     /**
-     * Fits the costs. The same input gives the same fit.
+     * Fits the costs. The same input gives the same fit. After ten seconds, it reports its progress on standard error.
      *
      * @param system the protocol or preset, its options and its network; the size, workload and faults are ignored
      * @param measurements tables of results, or the output of benchmark tools

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 
 /** Simulates benchmarks, in runs whose length is a number of operations. */
@@ -32,6 +33,7 @@ final class BenchmarkRuns {
 
     private final BenchmarkScenarios scenarios;
     private final ProgressListener progress;
+    private final LongConsumer finishedEvents;
     private final Map<Key, ShortRun> shortRuns = new HashMap<>();
     private long events;
 
@@ -46,9 +48,10 @@ final class BenchmarkRuns {
      */
     record Verified(double throughput, List<String> problems) {}
 
-    BenchmarkRuns(BenchmarkScenarios scenarios, ProgressListener progress) {
+    BenchmarkRuns(BenchmarkScenarios scenarios, ProgressListener progress, LongConsumer finishedEvents) {
         this.scenarios = scenarios;
         this.progress = progress;
+        this.finishedEvents = finishedEvents;
     }
 
     /** Returns the events of all short runs so far, which is a deterministic measure of effort. */
@@ -81,6 +84,7 @@ final class BenchmarkRuns {
             execute(Runner.prepare(scenario, SEED));
         }
         events += simulation.events();
+        finishedEvents.accept(simulation.events());
         long startNanos = scenario.workload().start().toNanos();
         return new ShortRun(
                 meter.throughput(startNanos, simulation.nowNanos()),
@@ -117,6 +121,7 @@ final class BenchmarkRuns {
 
     private RunResult execute(Run run) {
         RunResult result = run.execute(progress);
+        finishedEvents.accept(result.events());
         if (!result.held()) {
             throw new CalibrationFailedException(Capsule.of(run, result));
         }

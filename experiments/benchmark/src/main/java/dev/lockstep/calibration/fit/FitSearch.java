@@ -13,6 +13,9 @@ final class FitSearch {
     /** Limits the effort of one search for a large table. */
     private static final long MAX_EVENTS = 2_500_000;
 
+    /** About what a search simulates for each point, as measured with etcd's benchmarks. */
+    private static final long EVENTS_PER_POINT = 120_000;
+
     /** A step must promise to reduce the objective by this fraction, and by the square of an error of 1.5 %. */
     private static final double MIN_RELATIVE_GAIN = 0.03;
 
@@ -44,6 +47,11 @@ final class FitSearch {
 
     double throughput(Benchmark benchmark, Parameters parameters) {
         return corrections.getOrDefault(benchmark, 1.0) * runs.throughput(benchmark, parameters);
+    }
+
+    /** Estimates the events of one search. */
+    long expectedEvents() {
+        return Math.min(MAX_EVENTS, EVENTS_PER_POINT * input.fitted.size());
     }
 
     /** Searches from the arithmetic estimates. */

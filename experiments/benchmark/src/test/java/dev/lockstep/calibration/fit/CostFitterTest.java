@@ -12,6 +12,7 @@ import dev.lockstep.scenario.MeasuredSizes;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.progress.ConsoleProgress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -110,8 +111,21 @@ class CostFitterTest {
     }
 
     @Test
+    void aFitPlansItsWorkAndReportsItFromTheFirstRun() {
+        ConsoleProgress progress = new ConsoleProgress("fit");
+
+        assertThatThrownBy(() -> CostFitter.fit(
+                        ETCD,
+                        table(LONE + BUSY),
+                        progress,
+                        () -> progress.work().done() > 0))
+                .isInstanceOf(CancellationException.class);
+        assertThat(progress.work().done() / progress.work().total()).isStrictlyBetween(0.0, 0.01);
+    }
+
+    @Test
     void aFitCanBeCancelled() {
-        assertThatThrownBy(() -> CostFitter.fit(ETCD, table(LONE + BUSY), step -> {}, () -> true))
+        assertThatThrownBy(() -> CostFitter.fit(ETCD, table(LONE + BUSY), new ConsoleProgress("fit"), () -> true))
                 .isInstanceOf(CancellationException.class);
     }
 
@@ -154,7 +168,7 @@ class CostFitterTest {
         Scenario system = Scenario.fromYaml("{preset: etcd-3.5, network: {bandwidth: {rate: 20Mbps}}}");
         Measurements contradictory = table(LONE + "fit,3,write,leader,8,256,120\nfit,3,write,leader,8,256,30");
 
-        FitResult result = CostFitter.fit(system, contradictory, step -> {}, () -> false);
+        FitResult result = CostFitter.fit(system, contradictory, new ConsoleProgress("fit"), () -> false);
 
         assertThat(result.model().warnings()).first().asString().contains("POOR FIT", "8 writers");
         assertThat(result.model().worstLeaveOneOutError()).isGreaterThan(2);
@@ -222,6 +236,6 @@ class CostFitterTest {
     }
 
     private static FitResult fit(Measurements measurements) {
-        return CostFitter.fit(ETCD, measurements, step -> {}, () -> false);
+        return CostFitter.fit(ETCD, measurements, new ConsoleProgress("fit"), () -> false);
     }
 }

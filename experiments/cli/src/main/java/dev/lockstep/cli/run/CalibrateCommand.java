@@ -205,8 +205,10 @@ public final class CalibrateCommand extends Subcommand {
         Measurements measured = Measurements.read(measurements, members);
         session.declareRuns();
         base.presetWarnings().forEach(session::warn);
-        FitResult result = session.watchingInterrupt(
-                () -> CostFitter.fit(base, measured, this::printStep, session::isInterrupted));
+        FitResult result;
+        try (ConsoleProgress progress = session.progress(ConsoleProgress.Unit.RUNS)) {
+            result = session.watchingInterrupt(() -> CostFitter.fit(base, measured, progress, session::isInterrupted));
+        }
         print(FitReport.of(result));
         save(model, file, result.costFile());
     }
