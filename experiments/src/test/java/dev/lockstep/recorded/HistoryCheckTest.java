@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.scenario.progress.ConsoleProgress;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -31,6 +32,16 @@ class HistoryCheckTest {
 
     @TempDir
     private Path folder;
+
+    @Test
+    void theCheckedOperationsAreReportedAsWork() {
+        ConsoleProgress progress = new ConsoleProgress("check");
+
+        HistoryCheck.of(save(CURRENT), null, null, 1_000, progress);
+
+        assertThat(progress.work().total()).isEqualTo(3);
+        assertThat(progress.work().done()).isEqualTo(3);
+    }
 
     @Test
     void aStaleReadIsNamedWithItsLinesAndWhatItContradicts() {
@@ -111,7 +122,9 @@ class HistoryCheckTest {
                 STALE.getBytes(StandardCharsets.UTF_16),
                 packed.toByteArray())) {
             Path file = Files.write(folder.resolve("history"), bytes);
-            assertThat(HistoryCheck.of(file, null, null, 1_000).contradiction()).isNotNull();
+            assertThat(HistoryCheck.of(file, null, null, 1_000, new ConsoleProgress("check"))
+                            .contradiction())
+                    .isNotNull();
         }
     }
 
@@ -124,11 +137,13 @@ class HistoryCheckTest {
             {:process 1 :type :ok :f :read :value "\u0179"}
             """;
         Path file = Files.writeString(folder.resolve("history"), history, Charset.forName("windows-1250"));
-        assertThatThrownBy(() -> HistoryCheck.of(file, null, null, 1_000))
+        assertThatThrownBy(() -> HistoryCheck.of(file, null, null, 1_000, new ConsoleProgress("check")))
                 .hasMessageContainingAll(file.toString(), "save it as UTF-8");
 
         Files.writeString(file, history);
-        assertThat(HistoryCheck.of(file, null, null, 1_000).contradiction()).isNotNull();
+        assertThat(HistoryCheck.of(file, null, null, 1_000, new ConsoleProgress("check"))
+                        .contradiction())
+                .isNotNull();
     }
 
     @Test
@@ -157,7 +172,12 @@ class HistoryCheckTest {
             """;
         assertThat(isLinearizable(steps)).isTrue();
         assertThat(isLinearizable(steps.replace("[:r y 1]", "[:r y 2]"))).isFalse();
-        assertThat(HistoryCheck.of(save(steps.replace(":txn", ":read")), "multi-register", null, 100)
+        assertThat(HistoryCheck.of(
+                                save(steps.replace(":txn", ":read")),
+                                "multi-register",
+                                null,
+                                100,
+                                new ConsoleProgress("check"))
                         .contradiction())
                 .isNull();
     }
@@ -190,9 +210,9 @@ class HistoryCheckTest {
         refused("{\"process\": 1, \"type\": \"invoke\", \"f\": }", "line 1: ");
         refused("nothing\nof the kind", "no operations found");
         refused("", "no operations found");
-        assertThatThrownBy(() -> HistoryCheck.of(save(STALE), "mutex", null, 10))
+        assertThatThrownBy(() -> HistoryCheck.of(save(STALE), "mutex", null, 10, new ConsoleProgress("check")))
                 .hasMessageContaining("line 1: f=write must be one of acquire, release with model mutex");
-        assertThatThrownBy(() -> HistoryCheck.of(save(STALE), "lock", null, 10))
+        assertThatThrownBy(() -> HistoryCheck.of(save(STALE), "lock", null, 10, new ConsoleProgress("check")))
                 .hasMessageContaining("--model lock must be one of cas-register, register, key-value");
     }
 
@@ -247,9 +267,10 @@ class HistoryCheckTest {
         assertVerdicts("queue", "[1, 2]", "enqueue 3 3; dequeue nil %s", "1", "2");
         assertVerdicts("multi-register", "{\"x\": 4}", "txn [[r,x,nil]] [[r,x,%s]]", "4", "nil");
         assertThat(check(sequential("read nil 7")).notes()).anyMatch(note -> note.contains("--initial"));
-        assertThatThrownBy(() -> HistoryCheck.of(save(sequential("inc nil nil")), null, "x", 10))
+        assertThatThrownBy(() ->
+                        HistoryCheck.of(save(sequential("inc nil nil")), null, "x", 10, new ConsoleProgress("check")))
                 .hasMessageContaining("--initial x must be an integer with model counter");
-        assertThatThrownBy(() -> HistoryCheck.of(save(STALE), null, "[1", 10))
+        assertThatThrownBy(() -> HistoryCheck.of(save(STALE), null, "[1", 10, new ConsoleProgress("check")))
                 .hasMessageContaining("--initial [1 must be one EDN or JSON value");
     }
 
@@ -291,11 +312,17 @@ class HistoryCheckTest {
     }
 
     private void assertVerdicts(String model, @Nullable String initial, String operations, String right, String wrong) {
-        HistoryCheck valid = HistoryCheck.of(save(sequential(operations.formatted(right))), null, initial, 1_000);
+        HistoryCheck valid = HistoryCheck.of(
+                save(sequential(operations.formatted(right))), null, initial, 1_000, new ConsoleProgress("check"));
         assertThat(valid)
                 .extracting(HistoryCheck::model, HistoryCheck::contradiction, HistoryCheck::operations)
                 .containsExactly(model, null, operations.split(";", -1).length);
-        assertThat(HistoryCheck.of(save(sequential(operations.formatted(wrong))), null, initial, 1_000)
+        assertThat(HistoryCheck.of(
+                                save(sequential(operations.formatted(wrong))),
+                                null,
+                                initial,
+                                1_000,
+                                new ConsoleProgress("check"))
                         .contradiction())
                 .as(operations)
                 .isNotNull();
@@ -320,7 +347,7 @@ class HistoryCheckTest {
     }
 
     private HistoryCheck check(String text) {
-        return HistoryCheck.of(save(text), null, null, 1_000_000);
+        return HistoryCheck.of(save(text), null, null, 1_000_000, new ConsoleProgress("check"));
     }
 
     private Path save(String text) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.parsers.Mutations;
+import dev.lockstep.scenario.progress.ConsoleProgress;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -56,7 +57,8 @@ class HistoryParserProperties {
         Path file = Files.createTempFile("history", ".txt");
         try {
             Files.write(file, text.getBytes(StandardCharsets.UTF_8));
-            Throwable thrown = catchThrowable(() -> HistoryCheck.of(file, null, null, 1_000));
+            Throwable thrown =
+                    catchThrowable(() -> HistoryCheck.of(file, null, null, 1_000, new ConsoleProgress("check")));
             if (thrown != null) {
                 assertThat(thrown).isInstanceOf(InvalidInputException.class);
             }

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,6 +70,12 @@ public final class Linearizability<O, R, S> {
      *     verdict
      */
     public Judgement<O, R> judge(History<O, R> history, long @Nullable [] order) {
+        return judge(history, order, operations -> {});
+    }
+
+    /** Like {@link #judge(History, long[])}, and reports the number of operations in each part that it has finished. */
+    @Internal
+    public Judgement<O, R> judge(History<O, R> history, long @Nullable [] order, IntConsumer finished) {
         int[] ranks = order == null ? null : ranks(history, order);
         List<Open> open = new ArrayList<>();
         for (PartOperations part : parts(history)) {
@@ -81,6 +88,7 @@ public final class Linearizability<O, R, S> {
                     open.add(new Open(part.part(), part.count(), check.explored()));
                 }
             }
+            finished.accept(part.count());
         }
         return new Judgement<>(null, open);
     }

@@ -7,6 +7,7 @@ import dev.lockstep.data.HeapLimit;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.data.TextFiles;
+import dev.lockstep.scenario.progress.ConsoleProgress;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -51,9 +52,14 @@ public record HistoryCheck(
      * @throws InvalidInputException if the file is invalid; the message names the file and the line
      */
     public static HistoryCheck of(
-            Path file, @Nullable String modelName, @Nullable String initial, int configurationLimit) {
+            Path file,
+            @Nullable String modelName,
+            @Nullable String initial,
+            int configurationLimit,
+            ConsoleProgress progress) {
         HistoryModel<?, ?> named = modelName == null ? null : named(modelName);
         Object initialValue = initial == null ? null : initialValue(initial);
+        progress.update("reading the history");
         String text = read(file);
         try {
             HistoryNotes notes = new HistoryNotes();
@@ -65,7 +71,7 @@ public record HistoryCheck(
             if (named == null) {
                 notes.add("model " + model.name() + " was inferred from the operations; --model selects another");
             }
-            return check(model, EventOrder.of(events, notes), initialValue, configurationLimit, notes);
+            return check(model, EventOrder.of(events, notes), initialValue, configurationLimit, notes, progress);
         } catch (InvalidInputException e) {
             throw new InvalidInputException(file + ": " + e.getMessage(), e);
         }
@@ -110,9 +116,13 @@ public record HistoryCheck(
             EventOrder order,
             @Nullable Object initial,
             int configurationLimit,
-            HistoryNotes notes) {
+            HistoryNotes notes,
+            ConsoleProgress progress) {
         RecordedHistory<O, R> history = RecordedHistory.of(model, order, initial, notes);
-        Judgement<O, R> judgement = history.judge(configurationLimit);
+        progress.update("checking " + NumberFormats.counted(history.size(), "operation"));
+        progress.work().plan(history.size());
+        Judgement<O, R> judgement =
+                history.judge(configurationLimit, progress.work().begin(history.size())::advance);
         Contradiction<O, R> contradiction = judgement.contradiction();
         List<String> undecided = new ArrayList<>();
         if (!history.hasSuccess()) {

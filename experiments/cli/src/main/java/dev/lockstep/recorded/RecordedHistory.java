@@ -5,7 +5,6 @@ import dev.lockstep.check.History;
 import dev.lockstep.check.History.Entry;
 import dev.lockstep.check.Judgement;
 import dev.lockstep.check.Linearizability;
-import dev.lockstep.check.SequentialModel;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.model.Answer;
 import dev.lockstep.model.Call;
@@ -15,6 +14,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -199,12 +199,8 @@ final class RecordedHistory<O, R> {
     }
 
     /** Checks the history, searching at most the given number of configurations. */
-    Judgement<O, R> judge(int configurationLimit) {
-        return judge(model.model(), configurationLimit);
-    }
-
-    private <S> Judgement<O, R> judge(SequentialModel<O, R, S> states, int configurationLimit) {
-        return new Linearizability<>(states, configurationLimit).judge(history, null);
+    Judgement<O, R> judge(int configurationLimit, IntConsumer finishedOperations) {
+        return new Linearizability<>(model.model(), configurationLimit).judge(history, null, finishedOperations);
     }
 
     /** Describes a violation in terms of the file's operations and lines. */

@@ -9,6 +9,7 @@ import dev.lockstep.data.NumberFormats;
 import dev.lockstep.page.Tone;
 import dev.lockstep.page.Verdict;
 import dev.lockstep.recorded.HistoryCheck;
+import dev.lockstep.scenario.progress.ConsoleProgress;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -60,7 +61,10 @@ public final class CheckCommand extends Subcommand {
     @Override
     protected int execute() {
         OptionValues.requirePositive("--limit", limit);
-        HistoryCheck check = HistoryCheck.of(file, model, initial, limit);
+        HistoryCheck check;
+        try (ConsoleProgress progress = session.progress(ConsoleProgress.Unit.RUNS)) {
+            check = HistoryCheck.of(file, model, initial, limit, progress);
+        }
         session.print(() -> check, out -> print(check, out));
         boolean isUndecided = !check.undecided().isEmpty();
         boolean fails = check.contradiction() != null || check.lacksSuccess() || (strict && isUndecided);

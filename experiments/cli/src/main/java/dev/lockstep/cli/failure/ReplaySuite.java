@@ -6,8 +6,10 @@ import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.page.Tone;
 import dev.lockstep.page.Verdict;
+import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.scenario.progress.ConsoleProgress;
+import dev.lockstep.scenario.progress.WorkMeter;
 import dev.lockstep.shrink.LastingReplay;
 import dev.lockstep.store.Capsule;
 import java.io.IOException;
@@ -17,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -53,10 +56,10 @@ final class ReplaySuite {
             @Nullable String undecided) {
 
         /** Replays a capsule, and adds its violation to a list if it still fails. */
-        static Line of(Path file, List<Violation> failures, CommandSession session) {
-            try (ConsoleProgress progress = session.progress(ConsoleProgress.Unit.VIRTUAL_TIME)) {
+        static Line of(Path file, List<Violation> failures, ProgressListener progress, Consumer<String> status) {
+            try {
                 Capsule capsule = Capsule.read(file);
-                LastingReplay replay = LastingReplay.of(capsule, progress, progress::update);
+                LastingReplay replay = LastingReplay.of(capsule, progress, status);
                 LastingReplay.Outcome outcome = replay.outcome();
                 if (outcome.isFailure()) {
                     failures.add(replay.violations().stream().findFirst().orElse(capsule.violation()));
@@ -95,7 +98,7 @@ final class ReplaySuite {
 
     /** Replays one capsule, prints the result as JSON, and returns the exit code. */
     int printJson(Path file) {
-        Line line = Line.of(file, failures, session);
+        Line line = replay(List.of(file), _ -> {}).getFirst();
         if (line.problem() != null) {
             throw new InvalidInputException(line.problem());
         }
@@ -111,12 +114,8 @@ final class ReplaySuite {
      * @throws InvalidInputException if the directory contains no capsules
      */
     int run(Path folder) {
-        List<Line> lines = new ArrayList<>();
-        for (Path file : capsules(folder)) {
-            Line line = Line.of(file, failures, session);
-            lines.add(line);
-            session.status(session.colored(new Verdict(line.tone(), line.text())));
-        }
+        List<Line> lines = replay(
+                capsules(folder), line -> session.status(session.colored(new Verdict(line.tone(), line.text()))));
         long failing = lines.stream().filter(Line::fails).count();
         long unreadable = lines.stream().filter(line -> line.problem() != null).count();
         long undecided = lines.stream().filter(line -> line.undecided() != null).count();
@@ -130,6 +129,33 @@ final class ReplaySuite {
                             + (unreadable == 0 ? "" : ", " + unreadable + " cannot be read"));
         }
         return exitCode(lines);
+    }
+
+    private List<Line> replay(List<Path> files, Consumer<Line> print) {
+        try (ConsoleProgress progress = session.progress(ConsoleProgress.Unit.RUNS)) {
+            return replay(files, failures, progress, print);
+        }
+    }
+
+    /** All capsules share one progress line, so that it also appears if each of them is short. */
+    static List<Line> replay(
+            List<Path> files, List<Violation> failures, ConsoleProgress progress, Consumer<Line> print) {
+        List<Line> lines = new ArrayList<>();
+        progress.work().plan(files.size());
+        for (Path file : files) {
+            Consumer<String> status = text -> progress.reached(lines.size(), files.size(), text);
+            status.accept("");
+            WorkMeter.Part part = progress.work().begin(1);
+            Line line = Line.of(
+                    file,
+                    failures,
+                    ProgressListener.both(part.listener(), ProgressListener.atEveryPosition(progress::pollAt)),
+                    status);
+            part.finish();
+            lines.add(line);
+            progress.printAbove(() -> print.accept(line));
+        }
+        return lines;
     }
 
     private int exitCode(List<Line> lines) {
