@@ -47,6 +47,18 @@ class InitCommandTest {
     }
 
     @Test
+    void aProjectTunesTheCompilerAsTheCheckoutDoesAndLeavesTheCollectorToItsUser() throws IOException {
+        execute(0, "init", directory + "/abd");
+        List<String> tuning = Files.readAllLines(Path.of("../.mvn/jvm.config")).stream()
+                .filter(option -> option.matches("-XX:.*(Tier4|Inline|Loop).*"))
+                .toList();
+
+        assertThat(Files.readAllLines(directory.resolve("abd/.mvn/jvm.config")))
+                .containsAll(tuning)
+                .noneMatch(option -> option.endsWith("GC"));
+    }
+
+    @Test
     void aReplicatedLogHasAboutTwoHundredLinesAndNothingOfTheRegister() throws IOException {
         assertThat(execute(0, "init", "--template", "replicated-log", directory + "/paxos"))
                 .contains("Created the replicated log paxos");
