@@ -155,7 +155,7 @@ class InitCommandTest {
     void theProtocolPassesExplorationAndFailsItWithTheBugOfTheReadme() throws IOException {
         Path project = directory.resolve("abd");
         execute(0, "init", project.toString());
-        assertThat(explore(project, 0)).containsPattern("passed +linearizability");
+        assertThat(explore(project, 0)).containsPattern("linearizability +passed");
         Path protocol = project.resolve(PROTOCOL);
         Files.writeString(protocol, Files.readString(protocol).replace("cluster.majority()", "cluster.replicas() / 2"));
         assertThat(explore(project, 1)).contains("linearizability").doesNotContain("does not declare");
@@ -179,7 +179,7 @@ class InitCommandTest {
     @Tag("slow")
     @Tag("full")
     void theServerPassesItsScenarioAndFailsItWithTheBugOfTheReadme() throws IOException {
-        assertThat(runServer("correct", "", 0)).containsPattern("passed +linearizability");
+        assertThat(runServer("correct", "", 0)).containsPattern("passed +final-reads, linearizability");
         assertThat(runServer("buggy", "sync(file.getParent());", 1)).contains("violation of linearizability");
     }
 
@@ -216,6 +216,7 @@ class InitCommandTest {
                 project.resolve("scenario.yaml").toString(),
                 "--seeds",
                 "1..10",
+                "--verbose",
                 "--out",
                 directory.resolve("found-" + exitCode).toString());
     }

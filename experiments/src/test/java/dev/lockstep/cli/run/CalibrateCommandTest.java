@@ -78,7 +78,7 @@ class CalibrateCommandTest {
 
         assertThat(calibrate("etcd-3.5", "--measurements=" + table(POINTS), "--measurements=" + heldOut).out)
                 .containsPattern("40 writers of 1,000 B.* size not fitted")
-                .containsPattern("40 writers of 256 B.* \\d+ to \\d+")
+                .containsPattern("40 writers of 256 B.* 1\\.\\d+ +\\d{3}\\S* +\\d{3}")
                 .contains("of 1 in the range of fits");
     }
 
