@@ -12,6 +12,9 @@ import java.util.stream.IntStream;
  *
  * <p>Added delays explain it if ten hops with them take half of the timeout: with a timeout of 2 s, from 100 ms on. The delays of
  * overlapping faults add up. A bandwidth limit explains it only if messages have queued at it.
+ *
+ * <p>A smaller delay can cause timeouts only if a request takes over half of the timeout without it. Such a run is undecided, because
+ * counting the network's own delay would let any fault on a slow network excuse every timeout.
  */
 final class DelayFaults {
 

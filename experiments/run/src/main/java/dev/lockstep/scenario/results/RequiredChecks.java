@@ -39,7 +39,8 @@ public record RequiredChecks(Scenario scenario, CheckSummary summary) {
     /** Returns a clause with the required checks that passed in no run, if there are any. */
     public static Optional<String> neverDecided(CheckSummary summary, Predicate<Total> isRequired) {
         List<String> names = summary.checks().stream()
-                .filter(check -> check.runs().passed() == 0 && isRequired.test(check) && !isAboutKnownFailure(check))
+                .filter(check -> check.runs().passed() == 0 && isRequired.test(check))
+                .filter(check -> !isAboutKnownFailure(check) && !metKnownFailure(summary, check))
                 .map(Total::name)
                 .toList();
         return names.isEmpty() ? Optional.empty() : Optional.of("no run decided " + String.join(", ", names));
@@ -59,6 +60,12 @@ public record RequiredChecks(Scenario scenario, CheckSummary summary) {
     /** Checks such as {@code deadlock} count nothing, and appear only in the runs that they do not pass. */
     private boolean passesUnlisted(Total check) {
         return check.examined() == null && check.runs().total() < summary.runs().total();
+    }
+
+    /** The reason shows a known failure only if the check had no other. It also met one if the other runs are too few to explain its count. */
+    private static boolean metKnownFailure(CheckSummary summary, Total check) {
+        return check.runs().undecided()
+                > summary.runs().failed() + summary.runs().undecided() - summary.knownOnly();
     }
 
     private static boolean isAboutKnownFailure(Total check) {

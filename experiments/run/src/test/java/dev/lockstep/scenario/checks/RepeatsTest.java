@@ -17,6 +17,7 @@ import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.scenario.results.OpenRuns;
+import dev.lockstep.scenario.results.RequiredChecks;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -104,6 +105,9 @@ class RepeatsTest {
 
         assertThat(OpenRuns.count(scenario("duration=5s"), summary)).isEqualTo(2);
         assertThat(summary.checks().getLast().reason()).isEqualTo("too slow (among other reasons)");
+        assertThat(RequiredChecks.neverDecided(summary, _ -> true)).isEmpty();
+        assertThat(RequiredChecks.neverDecided(CheckSummary.of(open), _ -> true))
+                .hasValue("no run decided progress");
     }
 
     @Test
