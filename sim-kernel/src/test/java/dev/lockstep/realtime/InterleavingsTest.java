@@ -23,14 +23,17 @@ class InterleavingsTest {
 
     @Test
     void mailThatComesWhileATurnEndsIsRead() {
+        // The node sends nothing. The model checker would take a loop in the constructor of the router's histograms for
+        // a livelock.
+        RunState ofRouter = new RunState(RealTimeHost.builder());
+        MessageRouter post = new MessageRouter(
+                transmission -> {},
+                ofRouter,
+                Transport.memory(),
+                List.of(),
+                new Schedulers(ofRouter, new NodeThreads(Threads.perReplica()), 0));
         check(() -> {
             RunState run = new RunState(RealTimeHost.builder());
-            MessageRouter post = new MessageRouter(
-                    transmission -> {},
-                    run,
-                    Transport.memory(),
-                    List.of(),
-                    new Schedulers(run, new NodeThreads(Threads.perReplica()), 0));
             List<Message> read = new ArrayList<>();
             Actor actor = new Actor(
                     run.addNode(false),

@@ -90,7 +90,7 @@ class BaselineComparisonTest {
         assertThat(compare(baseline, raft("nodes=4")).changes().stream()
                         .filter(Change::isWorse)
                         .map(change -> change.difference().measure()))
-                .contains("messages", "bytes");
+                .contains("messagesPerOperation", "bytesPerOperation");
     }
 
     @Test

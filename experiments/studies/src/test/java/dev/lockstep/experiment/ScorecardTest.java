@@ -11,6 +11,7 @@ import dev.lockstep.protocol.Metric;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.workload.Workloads;
+import java.time.Duration;
 import java.util.List;
 import java.util.NoSuchElementException;
 import org.junit.jupiter.api.Tag;
@@ -25,6 +26,7 @@ class ScorecardTest {
     private static final Scorecard.Result RESULT = Scorecard.of("raft", "pbft", "gossip")
             .in(Scenario.builder("raft")
                     .clients(4)
+                    .latency(Duration.ofNanos(250_000))
                     .workload(Workloads.openLoop(100).withOperations(Workloads.uniformKeys(100)))
                     .build())
             .options("pbft", ScenarioTree.options(PbftOptions.DEFAULTS, List.of("options.clients.lanes=16")))
@@ -36,8 +38,7 @@ class ScorecardTest {
     @Test
     void allChecksPassAndEachProtocolHasItsSmallestCluster() {
         assertThat(RESULT.assertPassed().toString())
-                .containsOnlyOnce(
-                        "[2] assumes 5us of CPU per message: typically 6.7 times etcd's throughput, up to 38; see calibrate")
+                .containsOnlyOnce("[1] at 100 op/s; all time out after 1s")
                 .containsPattern("rejects forged values +no +yes +no")
                 .containsPattern("raft +3 +1 +0\\s+pbft +4 +1 +1\\s+gossip +2 +1 +0");
     }
@@ -48,7 +49,7 @@ class ScorecardTest {
 
         assertThat(means.labels("protocol")).containsExactly("raft", "pbft", "gossip");
         assertThat(means.column(Metrics.MESSAGES_PER_OPERATION)[1]).isEqualTo(mean("pbft", "messagesPerOperation"));
-        assertThat(means.toString()).contains("peakOperationsPerSecond", "assumes 5us of CPU per message");
+        assertThat(means.toString()).contains("peakOperationsPerSecond", "all time out after 1s");
         assertThatThrownBy(() -> RESULT.table(Metric.number("lostWrite", ""))).hasMessageContaining("lostWrites");
     }
 
@@ -63,7 +64,7 @@ class ScorecardTest {
     @Test
     void pbftSendsTheMessagesOfItsThreePhases() {
         int n = 4;
-        int request = 1;
+        int request = n;
         assertThat(mean("pbft", "messagesPerOperation"))
                 .isCloseTo(request + (n - 1) + (n - 1) * (n - 1) + n * (n - 1) + n, withinPercentage(3));
     }
@@ -75,17 +76,17 @@ class ScorecardTest {
 
     @Test
     void gossipTakesOneRoundTripAndSaturatesEveryCpu() {
-        // receive, apply and send, plus 0.5 ns for each of about 130 bytes
-        double serviceMicros = 5 + 1 + 5 + 0.07;
+        // receive, apply and send, plus 3 ns for each of about 130 bytes
+        double serviceMicros = 5 + 40 + 5 + 0.39;
         assertThat(mean("gossip", "latencyP50Millis"))
                 .isCloseTo(2 * HOP_MILLIS + serviceMicros / 1e3, withinPercentage(1));
         assertThat(mean("gossip", "peakOperationsPerSecond")).isCloseTo(2 * 1e6 / serviceMicros, withinPercentage(2));
     }
 
     @Test
-    void pbftRecoversAfterTheClientAndViewChangeTimeouts() {
-        assertThat(mean("pbft", "leaderCrash.recoverySeconds")).isCloseTo(2 + 2, within(0.1));
-        assertThat(mean("pbft", "leaderCrashAtHalfPeak.recoverySeconds")).isCloseTo(2 * (2 + 2), within(1.5));
+    void pbftRecoversAfterTheViewChangeTimeout() {
+        assertThat(mean("pbft", "leaderCrash.recoverySeconds")).isCloseTo(1, within(0.1));
+        assertThat(mean("pbft", "leaderCrashAtHalfPeak.recoverySeconds")).isCloseTo(2 * 1, within(0.75));
     }
 
     @Test
