@@ -60,19 +60,19 @@ class EnvelopeTest {
         assertThat(new Incident(setup, capacity, capacity, 0.5, kind).run(1)).matches(Outcome::isWithinEnvelope);
     }
 
-    /** These cells miss their bound by one to two seconds, but must not collapse. */
+    /** These cells may miss their bound, but must not collapse. */
     @ParameterizedTest
-    @CsvSource({"gossip, 30, 12178", "rumor, 100, 1974"})
-    void gossipRecoversLateFromABurst(String system, int slowdown, double capacity) {
-        Setup setup = new Setup(system, 4, false, slowdown, List.of());
-        Incident burst = new Incident(setup, capacity, capacity, 0.5, Kind.BURST);
+    @CsvSource({"gossip, 30", "rumor, 100"})
+    void gossipRecoversLateFromABurst(String system, int slowdown) {
+        Outcome outcome = atHalfCapacity(new Setup(system, 4, false, slowdown, List.of()), Kind.BURST);
 
-        assertThat(burst.run(1).recoverySeconds()).isLessThan(2 * burst.boundSeconds());
+        assertThat(outcome.recoverySeconds()).isLessThan(2 * outcome.incident().boundSeconds());
     }
 
     @ParameterizedTest
-    @CsvSource({"pbft, 6340, CRASH", "raft, 9236, BURST"})
-    void withoutFlowControlRetriesSustainTheOverload(String system, double capacity, Kind kind) {
+    @CsvSource({"pbft, BURST", "raft, NO_QUORUM"})
+    void withoutFlowControlRetriesSustainTheOverload(String system, Kind kind) {
+        double capacity = new Setup(system, 4, false, 10, List.of()).measureCapacity();
         Setup setup = new Setup(system, 4, false, 10, List.of("flowControl=false"));
         Outcome outcome = new Incident(setup, capacity, capacity, 0.5, kind).run(1);
 

@@ -108,7 +108,7 @@ record Setup(String system, int nodes, boolean acrossRegions, int slowdown, Vari
     double timeoutSeconds() {
         return switch (system) {
             case "raft" -> 2 + 1; // election, retry
-            case "pbft" -> 2 + 2; // retry, view change
+            case "pbft" -> 1 + 1; // retry, view change
             case "etcd-3.4", "etcd-3.5", "etcd-3.6" -> 2 + 7; // election, request
             case "tendermint" -> 0.5 + 0.5 + 1; // round, gossip, retry
             case "anti-entropy" -> 5; // response

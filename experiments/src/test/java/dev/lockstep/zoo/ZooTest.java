@@ -157,7 +157,7 @@ class ZooTest {
                   - isolate: {node: 0, at: 500ms, lasts: 700ms}
                   - isolate: {node: 1, at: 2s, lasts: 700ms}
                 """.replace("BEHAVIOUR", behaviour)).toJson();
-        return new Hunt(Strategies.named("seeds"), List.of(scenario), new Hunt.Budget(1, 60, 0));
+        return new Hunt(Strategies.named("seeds"), List.of(scenario), new Hunt.Budget(10, 60, 0));
     }
 
     @Test

@@ -74,7 +74,8 @@ class RealCryptographyTest {
     }
 
     private String execute(String command, String protocol, String... more) throws IOException {
-        String options = protocol.equals("pbft") ? "{authentication: SIGNATURES}" : "{}";
+        String options =
+                protocol.equals("pbft") ? "{authentication: SIGNATURES}" : "{initialState: {term: 1, leader: 0}}";
         Path file =
                 Files.writeString(directory.resolve("scenario.yaml"), """
                 protocol: %s
