@@ -138,7 +138,7 @@ class JavaSamplesTest {
 
         assertThat(run(inMain(blocks(page, "java").get(0)))).contains("perOperation", "AppendEntries");
         assertThat(directory.resolve("curve.pdf")).isNotEmptyFile();
-        assertThat(directory.resolve("raft.tex")).content().contains("tabular").doesNotContain("pbft");
+        assertThat(directory.resolve("raft.tex")).content().contains("raft &").doesNotContain("pbft &");
         assertThat(directory.resolve("requests.svg")).content().contains("fraction of requests", "pbft");
     }
 
@@ -181,6 +181,7 @@ class JavaSamplesTest {
     @Test
     void aCopyOfTheWorkedStudyWithOtherParametersWithholdsItsClaims() throws Exception {
         String copy = Files.readString(STUDY)
+                .replaceFirst("package .*;", "")
                 .replace("\"nodes\", 4, 7, 10", "\"nodes\", 4")
                 .replace("\"200us\"", "\"400us\"")
                 .replace("mesh(ofMillis(delay))", "mesh(ofMillis(delay + 2))")

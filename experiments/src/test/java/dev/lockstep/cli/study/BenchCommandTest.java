@@ -156,10 +156,10 @@ class BenchCommandTest {
         assertThat(execute("bench", "--suite", suite, "--quick").out)
                 .containsPattern("^impossible: .*seeds 1..2\n")
                 .doesNotContain("quick-echo");
-        Output output = executeInNewJvm("bench", "--suite", suite, "--quick", "--case", "quick-echo");
+        Output output = executeInNewJvm("bench", "--suite", suite, "--quick", "--case", "quick-echo", "--verbose");
         assertThat(output.exitCode).as(output.err).isZero();
         assertThat(output.out)
-                .containsPattern("^quick-echo: .*; 1 long-running, with only the first seed\n")
+                .containsPattern("^quick-echo: .*; 1\\s+long-running, with only the first seed\n")
                 .containsPattern("(?s)Long runs.*growth")
                 .contains("1 of 1 run in");
         JsonNode run = LockstepMapper.json()
