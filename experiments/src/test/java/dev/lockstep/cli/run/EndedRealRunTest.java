@@ -82,7 +82,7 @@ class EndedRealRunTest {
 
     private static boolean hasSample(String url) throws IOException {
         try (InputStream in = URI.create(url).toURL().openStream()) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8).contains("lockstep_heap_used_mib");
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8).contains("lockstep_heap_used_bytes");
         }
     }
 
