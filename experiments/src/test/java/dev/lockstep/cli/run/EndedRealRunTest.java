@@ -46,7 +46,8 @@ class EndedRealRunTest {
                 "--metrics-port",
                 "0",
                 "--history",
-                "none");
+                "none",
+                "--verbose");
         assertThat(ended())
                 .contains("The runs cover different parts of the scenario", "virtual time", "no verdict: interrupted")
                 .doesNotContain("all checks held");
