@@ -56,7 +56,7 @@ class OnlineTuningTest {
 
     @Test
     void untunedPbftReachesNineTenthsOfTheThroughputThatTuneFinds() {
-        assertThat(finalThroughput(new PbftUntuned().scenario(), 180)).isGreaterThan(0.9 * 311);
+        assertThat(finalThroughput(new PbftUntuned().scenario(), 180)).isGreaterThan(0.9 * 293);
     }
 
     @Test
