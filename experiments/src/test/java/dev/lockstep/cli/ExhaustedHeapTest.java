@@ -32,9 +32,16 @@ final class ExhaustedHeapTest {
                 .doesNotContain("UncaughtExceptionHandler");
     }
 
+    /** The run keeps 63 MB, in an old generation of 64 MB, so it deserves its warning. */
     @Test
     void aPartitionOfHundredsOfRaftNodesFits(@TempDir Path directory) throws Exception {
         writePartition(directory, 700);
+        assertThat(outputOf("run", "Serial", directory, 0)).contains("all checks held", "may run out of memory");
+    }
+
+    @Test
+    void aPartitionThatFitsWithRoomToSpareHasNoWarning(@TempDir Path directory) throws Exception {
+        writePartition(directory, 600);
         assertThat(outputOf("run", "Serial", directory, 0))
                 .contains("all checks held")
                 .doesNotContain("memory");
