@@ -54,6 +54,7 @@ class OnlineTuningTest {
         assertThat(finalThroughput(new RaftUntuned().scenario(), 130)).isGreaterThan(0.9 * 1_944);
     }
 
+    // tune misses the best known setting here: 64 concurrent batches serve 311 op/s.
     @Test
     void untunedPbftReachesNineTenthsOfTheThroughputThatTuneFinds() {
         assertThat(finalThroughput(new PbftUntuned().scenario(), 180)).isGreaterThan(0.9 * 293);

@@ -35,10 +35,6 @@ final class RequestPool {
     /** For each lane, the latest timestamp that had a sequence number in an earlier view. */
     private long[] suspect = {};
 
-    /** For each lane, the timestamp that was pending when the current view began. */
-    private long[] inherited = {};
-
-    private long inheritedExecuted;
     private int waiting;
     private final ArrayDeque<Request> queue = new ArrayDeque<>();
     /** The requests in arrival order. Stale entries are removed when they reach the head or become too numerous. */
@@ -214,7 +210,6 @@ final class RequestPool {
         Request known = index < pending.length ? pending[index] : null;
         if (known != null && known.timestamp() <= timestamp) {
             pending[index] = null;
-            inheritedExecuted += index < inherited.length && inherited[index] == known.timestamp() ? 1 : 0;
             waiting--;
             checkAtMost(0, waiting, "the number of waiting requests is not negative");
         }
@@ -230,20 +225,12 @@ final class RequestPool {
         }
     }
 
-    /** Returns how many requests have executed that were already pending when their view began. */
-    long inheritedExecuted() {
-        return inheritedExecuted;
-    }
-
     /** Clears the assignments and the ordering queue for a new view. */
     void beginView() {
         for (int index = 0; index < assigned.length; index++) {
             suspect[index] = Math.max(suspect[index], assigned[index]);
         }
         Arrays.fill(assigned, NONE);
-        inherited = Arrays.stream(pending)
-                .mapToLong(request -> request == null ? NONE : request.timestamp())
-                .toArray();
         arrivals.removeIf(request -> !request.authenticator().isSignature());
         queue.clear();
     }

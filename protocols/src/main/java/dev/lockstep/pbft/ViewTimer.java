@@ -8,11 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The view-change timer (OSDI'99 §4.4, §4.5.2). It runs while any request is pending, and restarts only when the oldest
- * request executes. Otherwise a primary could starve some clients while serving others.
- *
- * <p>A new primary first orders the backlog that it inherits, in an order that the backups do not know. Each execution of such a
- * request therefore extends the deadline. Otherwise every primary would be replaced for as long as the backlog outlasts the timeout.
- * The backlog is finite, so the oldest request is still never starved. This is not in the papers.
+ * request executes. Otherwise a primary could starve some clients while serving others. That includes the backlog of an
+ * earlier view: if its executions extended the deadline, a faulty primary could pace them, and outlast the {@link LivenessBound}.
  *
  * <p>The primary runs the timer too. If f faulty replicas commit a batch with only some correct replicas, the primary
  * may be among those that lack it, and without the primary too few replicas would request a view change.
@@ -37,9 +34,6 @@ final class ViewTimer {
     private boolean running;
     /** The oldest pending request when the timer was started, or null if there was none. */
     private @Nullable Request awaited;
-
-    /** The value of {@link RequestPool#inheritedExecuted} when the deadline was set. */
-    private long inheritedExecuted;
 
     /** Whether the timer has expired and has not been restarted. */
     private boolean expired;
@@ -66,9 +60,6 @@ final class ViewTimer {
         }
         Request first = awaited;
         if (running && first != null && pool.isWaiting(first)) {
-            if (pool.inheritedExecuted() > inheritedExecuted) {
-                setDeadline(context);
-            }
             return;
         }
         consecutiveTimeouts = 0;
@@ -120,7 +111,7 @@ final class ViewTimer {
         return running;
     }
 
-    /** Asserts that the timer turns to another request only after an execution. Otherwise a primary could starve a request. */
+    /** Asserts that a deadline moves only after an execution. Otherwise a primary could starve a request. */
     void checkNotPostponed() {
         if (isRunning()) {
             Request watched = awaited;
@@ -135,11 +126,6 @@ final class ViewTimer {
         running = true;
         expired = false;
         awaited = pool.oldest();
-        setDeadline(context);
-    }
-
-    private void setDeadline(NodeContext context) {
-        inheritedExecuted = pool.inheritedExecuted();
         int doublings = Math.clamp(consecutiveTimeouts - 1, 0, MAX_DOUBLINGS);
         long nanos = timeoutNanos << doublings;
         context.setTimer(PbftTimer.VIEW_CHANGE, nanos);

@@ -4,9 +4,7 @@ import static dev.lockstep.pbft.ReplicaUnderTest.OPTIONS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.pbft.ClientMessage.Request;
-import dev.lockstep.protocol.Value;
 import dev.lockstep.testing.RecordingContext;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** OSDI'99 §4.5.2, how long a view may last in which a request waits. */
@@ -35,7 +33,8 @@ class ViewTimerTest {
         pool.add(waiting);
         giveUpTwice();
 
-        execute(waiting);
+        pool.executed(backup.replica().lanes.index(waiting.client(), waiting.lane()), waiting.timestamp());
+        timer.executed(context);
         pool.add(backup.signed(backup.put(2, "b")));
 
         assertThat(nextTimeout()).isEqualTo(TIMEOUT);
@@ -47,30 +46,6 @@ class ViewTimerTest {
         giveUpTwice();
 
         assertThat(timeoutAfterFollowing()).isEqualTo(2 * TIMEOUT);
-    }
-
-    @Test
-    void theBacklogOfAnEarlierViewExtendsTheDeadlineButLaterRequestsDoNot() {
-        Request inherited = backup.put(1, 1, Value.of("inherited"));
-        Request later = backup.put(2, 1, Value.of("later"));
-        pool.add(inherited);
-        pool.beginView();
-        pool.add(waiting);
-        pool.add(later);
-        timer.viewEntered(context);
-
-        context.advance(Duration.ofNanos(TIMEOUT / 4));
-        execute(inherited);
-        assertThat(context.remainingNanos(PbftTimer.VIEW_CHANGE)).isEqualTo(TIMEOUT);
-
-        context.advance(Duration.ofNanos(TIMEOUT / 4));
-        execute(later);
-        assertThat(context.remainingNanos(PbftTimer.VIEW_CHANGE)).isEqualTo(3 * TIMEOUT / 4);
-    }
-
-    private void execute(Request request) {
-        pool.executed(backup.replica().lanes.index(request.client(), request.lane()), request.timestamp());
-        timer.executed(context);
     }
 
     private void giveUpTwice() {
