@@ -131,7 +131,7 @@ final class RealProcessesTest {
         String threshold = "--threshold=process.max.live_heap_mib<500";
 
         assertThat(real(0, threshold, "--set=options.finalReads=4s")).containsPattern("live heap +[\\d.]+ MiB");
-        assertThat(real(0, "--threshold=latency.max<1h", "--set=options.finalReads=4s"))
+        assertThat(real(0, "--threshold=process.max.threads<1000", "--set=options.finalReads=4s"))
                 .contains("the leak check is off, because")
                 .containsPattern("live heap .* not measured");
         assertThat(real(2, threshold, "--no-leak-check")).contains("remove --no-leak-check");

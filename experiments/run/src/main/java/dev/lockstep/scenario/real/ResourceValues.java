@@ -187,7 +187,9 @@ public final class ResourceValues {
         boolean isAmount = metric.endsWith("_mib")
                 || metric.endsWith("_bytes")
                 || metric.endsWith("_mib_per_minute")
-                || metric.equals(THREADS);
-        return !(metric.startsWith(PREFIX) && isAmount);
+                || metric.equals(THREADS)
+                || metric.endsWith(".threads");
+        return !(isAmount
+                && (metric.startsWith(PREFIX) || ProcessMetric.named(metric).isPresent()));
     }
 }
