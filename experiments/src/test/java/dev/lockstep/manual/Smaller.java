@@ -66,7 +66,8 @@ final class Smaller {
             new Change("real", "20s", "2s --warm-up 200ms"),
             new Change("calibrate", "$", " --stage 200ms"),
             new Change("predict", " --set clients=400 .*", ""),
-            // long and light enough for an election and some requests, also with costs that were measured on a busy machine
+            // long and light enough for an election and some requests, also with costs that were measured on a busy
+            // machine
             new Change("predict", "$", " --set workload.openLoop.rate=20 --set clients=4 --duration 4s --warm-up 0s"));
 
     /** Beginnings of command lines that are parsed and not run: they take long, end with Ctrl-C only, or name what a reader brings along. */

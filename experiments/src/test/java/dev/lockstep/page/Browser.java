@@ -115,6 +115,13 @@ public final class Browser implements AutoCloseable {
         await("Page.loadEventFired");
     }
 
+    /** Clicks the link that an expression returns, and waits until its page is loaded. */
+    public void follow(String link) throws InterruptedException {
+        events.removeIf(event -> event.path("method").asText().equals("Page.loadEventFired"));
+        evaluate(link + ".click()");
+        await("Page.loadEventFired");
+    }
+
     /** Changes the colour scheme of the page that is open. */
     void look(boolean isDark) throws InterruptedException {
         call(

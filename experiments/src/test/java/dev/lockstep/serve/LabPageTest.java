@@ -300,7 +300,7 @@ class LabPageTest {
         page.evaluate("document.querySelector('main td a').click()");
         await("[...document.querySelectorAll('main td a')].some(one => one.textContent === 'report')");
         look("session", "pre", "run raft-quorums --set shuffleTies=true", width);
-        page.evaluate("[...document.querySelectorAll('main td a')].find(one => one.textContent === 'report').click()");
+        page.follow("[...document.querySelectorAll('main td a')].find(one => one.textContent === 'report')");
         await("document.querySelector('h1')?.textContent === 'raft-quorums' && location.pathname === '/report'");
         assertThat(page.complaints()).isEmpty();
     }
