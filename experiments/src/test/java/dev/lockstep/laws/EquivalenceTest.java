@@ -191,8 +191,13 @@ class EquivalenceTest {
             Predicate<Metric> isCompared,
             double relative,
             double absolute) {
-        Map<String, Number> ones = selected(one, seed, isCompared);
-        Map<String, Number> others = selected(other, seed, isCompared);
+        Map<String, Number> oneRun = MetricValues.of(Runner.run(one, seed));
+        Map<String, Number> otherRun = MetricValues.of(Runner.run(other, seed));
+        // a replica that is still behind has no time to catch up, which is not a time of 0
+        Predicate<Metric> isKnown =
+                metric -> !metric.name().equals("catchUpSecondsMax") || !(lags(oneRun) || lags(otherRun));
+        Map<String, Number> ones = selected(one, oneRun, isCompared.and(isKnown));
+        Map<String, Number> others = selected(other, otherRun, isCompared.and(isKnown));
         assertThat(Sets.intersection(ones.keySet(), others.keySet()))
                 .as("%s, seed %d: selected metrics that both runs measured", name, seed)
                 .isNotEmpty();
@@ -206,10 +211,14 @@ class EquivalenceTest {
         }
     }
 
-    private static Map<String, Number> selected(Scenario scenario, long seed, Predicate<Metric> isCompared) {
+    private static boolean lags(Map<String, Number> values) {
+        return values.getOrDefault("laggingReplicasAtEnd", 0).intValue() > 0;
+    }
+
+    private static Map<String, Number> selected(
+            Scenario scenario, Map<String, Number> values, Predicate<Metric> isCompared) {
         MetricRegistry registry = MetricRegistry.of(scenario);
         return Maps.filterKeys(
-                MetricValues.of(Runner.run(scenario, seed)),
-                metric -> !OF_MACHINES.matcher(metric).matches() && isCompared.test(registry.require(metric)));
+                values, metric -> !OF_MACHINES.matcher(metric).matches() && isCompared.test(registry.require(metric)));
     }
 }

@@ -93,7 +93,7 @@ class InvarianceTest {
     /** Generates a healthy benchmark: across regions for an odd seed, and otherwise in a data centre. */
     private static Scenario benchmark(String system, long seed) {
         KeyedDraw draw = LawScenarios.draw(seed + system.hashCode());
-        boolean isEpidemic = system.matches(".*(rumor|broadcast|swim|memberlist).*");
+        boolean isEpidemic = system.matches(".*(rumor|broadcast|gossipsub|swim|memberlist).*");
         String topology = seed % 2 == 1
                 ? "regions: {names: [us-east-1, eu-west-1, ap-northeast-1]}"
                 : "mesh: {delay: " + (100 + draw.below("delay", 900)) + "us}";

@@ -97,7 +97,7 @@ class OrderTest {
             Number other = reference.get(name);
             if (name.matches(OF_SERVICE)
                     && other != null
-                    && Math.abs(other.doubleValue() - value.doubleValue()) > slack(name, worse.result)
+                    && Math.abs(other.doubleValue() - value.doubleValue()) > slack(name, better.result, worse.result)
                     && !(value instanceof LowerBound)
                     && Grader.rate(
                                     MetricRegistry.common().require(name),
@@ -112,15 +112,21 @@ class OrderTest {
         });
     }
 
-    /** Returns by how much the two kinds of metric that are not strictly ordered may improve. */
-    private static double slack(String metric, RunResult worse) {
+    /** Returns by how much the metrics that are not strictly ordered may improve. */
+    private static double slack(String metric, RunResult better, RunResult worse) {
+        // a request that one system has rejected may still be in flight in the other
         if (metric.equals("failedShare")) {
-            // a request that one system has rejected may still be in flight in the other
-            WindowRequests requests = worse.window().requests();
-            return (requests.operations().pending() - requests.overdue())
-                    / (double) requests.operations().invoked();
+            return inFlightShare(worse);
+        } else if (metric.matches(".*[aA]vailability")) {
+            return Math.max(0, inFlightShare(worse) - inFlightShare(better));
         }
         // the threshold of an outage rises with the latency, up to a second
         return metric.matches(".*([dD]owntime|outageMax)Seconds") ? 1 : 0;
+    }
+
+    private static double inFlightShare(RunResult result) {
+        WindowRequests requests = result.window().requests();
+        return (requests.operations().pending() - requests.overdue())
+                / (double) requests.operations().invoked();
     }
 }

@@ -182,17 +182,23 @@ class TextbookGossipTest {
     void itDoesNotMatterWhichIdsCrash() {
         forEachSystem((system, protocol) -> {
             int n = system.nodes;
+            // HyParView first replaces the crashed neighbours, which can evict live ones
+            int from = protocol.contains("broadcast") ? 14 : 10;
             String fields =
-                    "clients: %d, workload: {openLoop: {rate: 10, stop: 22s, operations: {readShare: 0, keys: {count: 10}}}}, duration: 28s, window: {from: 10s, until: 22s}, faults: [crash: {nodes: %d..%d, at: 4s}]";
+                    "clients: %d, workload: {openLoop: {rate: 10, stop: %ds, operations: {readShare: 0, keys: {count: 10}}}}, duration: %ds, window: {from: %ds, until: %ds}"
+                            .formatted(n, from + 12, from + 18, from, from + 12);
             // a client of anti-entropy does not fail over, so its progress is undecided
             CheckStatus verdict = protocol.contains("anti-entropy") ? CheckStatus.UNDECIDED : CheckStatus.PASSED;
-            Observed low =
-                    system.run(protocol, fields.formatted(n, 0, n / 4 - 1)).expecting(verdict);
-            Observed high = system.run(protocol, fields.formatted(n, n - n / 4, n - 1));
+            Observed low = system.run(protocol, fields, crash(0, n / 4 - 1)).expecting(verdict);
+            Observed high = system.run(protocol, fields, crash(n - n / 4, n - 1));
 
             expectSimilar(low, high, P50, P99, MESSAGES);
             expectNear(low, "availability", high.value("availability"), 0.15);
         });
+    }
+
+    private static String crash(int firstNode, int lastNode) {
+        return "faults: [crash: {nodes: %d..%d, at: 4s}]".formatted(firstNode, lastNode);
     }
 
     private static String load(String rate, int stopSeconds) {
@@ -240,12 +246,13 @@ class TextbookGossipTest {
 
     /**
      * Plumtree does not rebalance a repaired tree, so its tail can stay slower than without the fault. Depth must then be the whole
-     * cause: the tree is settled, more than twice as deep, and no message waits for a graft.
+     * cause: the tree is settled and clearly deeper, and no message waits for a graft.
+     * The hops are a mean over the origins, so they can grow less than the tail.
      */
     private void expectOnlyADeeperTree(Case system, Observed run, Observed reference) {
         double hops = run.value("lastDeliveryHops");
 
-        expect(run, "lastDeliveryHops", 2 * reference.value("lastDeliveryHops"), system.nodes - 1);
+        expect(run, "lastDeliveryHops", 1.5 * reference.value("lastDeliveryHops"), system.nodes - 1);
         expectNear(run, "lastDeliverySeconds", hops * system.hopSeconds(), 1e-3);
         expectNear(run, "reliability", 1, 0);
         expect(run, "relativeMessageRedundancy", 0, 0.05);

@@ -163,7 +163,8 @@ class TextbookTest {
 
             expectAtMost(run, system.isPbft() ? "leaderlessSeconds" : "leaderChanges", 0);
             expectAtMost(run, "downtimeSeconds", 0);
-            expectAtMost(run, "latencyP99Millis", 1e3 * system.roundTrips(4));
+            // a read of 1 MB has 690 segments, which take six doublings of TCP's initial window of 10
+            expectAtMost(run, "latencyP99Millis", 1e3 * system.roundTrips(4 + 6));
         });
     }
 
