@@ -11,6 +11,7 @@ import dev.lockstep.check.Undecided;
 import dev.lockstep.data.RecordCopy;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ClientEvent;
+import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.RunResult;
@@ -220,6 +221,26 @@ class PinnedFailureTest {
         LastingReplay replay = replay(pinned(scenario, new Violation("suspicion-timeout", "early", 5, 5, 0)));
 
         assertThat(replay.whyUndecided() == null).as(replay.whyUndecided()).isEqualTo(passes);
+    }
+
+    /** The only commit precedes the end of the fault, so no term is established without further operations. */
+    @Test
+    void theLongerRunHasALoadIfShrinkingRemovedIt() {
+        Scenario scenario = Scenario.fromYaml("""
+                protocol: raft
+                options: {initialState: {term: 1, leader: 0}}
+                workload: {script: []}
+                faults: [pause: {node: 1, at: 1s, lasts: 100ms}]
+                checks: {synchronousHop: 30ms, linearizability: false}
+                duration: 8s
+                """);
+        assertThat(Runner.run(scenario, 1).checks())
+                .anyMatch(check -> check.name().equals("stability") && check.status() == CheckStatus.NOT_RUN);
+
+        LastingReplay replay = replay(pinned(scenario, new Violation("stability", "needless election", 5, 5, 0)));
+
+        assertThat(replay.outcome()).isEqualTo(LastingReplay.Outcome.HELD);
+        assertThat(replay.whyUndecided()).isNull();
     }
 
     @Test
