@@ -24,7 +24,7 @@ class ItemDeliveryTimesTest {
         }
         assertThat(report(4))
                 .containsEntry("deliveryP50Seconds", bucketOf(2))
-                .containsEntry("deliveryP99Seconds", LowerBound.when(true, bucketOf(4)))
+                .containsEntry("deliveryP99Seconds", LowerBound.when(true, 4.0))
                 .containsEntry("reachedShare", 0.75);
         times.observe(5 * SECOND, 4, new NodeLifecycle.Crashed(DiskFate.WIPE));
         times.observe(6 * SECOND, 4, new Delivered(7));
