@@ -17,6 +17,7 @@ import dev.lockstep.sampling.SampleSize;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScheduledAction;
+import dev.lockstep.scenario.checks.FaultModel;
 import dev.lockstep.shrink.ScenarioText;
 import dev.lockstep.shrink.WorkloadSimplifier;
 import dev.lockstep.workload.OperationKinds;
@@ -128,7 +129,13 @@ class ShrinkingTest {
         assertThat(simplest.faults()).isEqualTo(FaultPlan.NONE);
         assertThat(simplest.administration()).isEmpty();
         assertThat(simplest.cluster()).isEqualTo(new Cluster(3, 1));
-        assertThat(simplest.network()).isEqualTo(NetworkConfig.defaults());
+        if (!simplest.network().equals(NetworkConfig.defaults())) {
+            Scenario plain =
+                    simplest.toBuilder().network(NetworkConfig.defaults()).build();
+            assertThat(new FaultModel(simplest).admits(plain))
+                    .as("a faster network stays only if the default one would be harsher")
+                    .isFalse();
+        }
         assertThat(simplest.workload()).isEqualTo(WorkloadSimplifier.PLAIN);
         assertThat(simplest.duration()).isEqualTo(Duration.ofSeconds(10));
     }
