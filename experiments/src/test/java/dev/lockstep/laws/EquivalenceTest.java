@@ -193,7 +193,8 @@ class EquivalenceTest {
             double absolute) {
         Map<String, Number> oneRun = MetricValues.of(Runner.run(one, seed));
         Map<String, Number> otherRun = MetricValues.of(Runner.run(other, seed));
-        // a replica that is still behind has no time to catch up, which is not a time of 0
+        // A replica that is still behind has no time to catch up, which is not a time of 0. One that has left
+        // its view alone in PBFT catches up only at checkpoints, so it may be behind at the end of just one run.
         Predicate<Metric> isKnown =
                 metric -> !metric.name().equals("catchUpSecondsMax") || !(lags(oneRun) || lags(otherRun));
         Map<String, Number> ones = selected(one, oneRun, isCompared.and(isKnown));

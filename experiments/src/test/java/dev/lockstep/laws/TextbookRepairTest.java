@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Requires that datagram loss slows PBFT down without a cliff, from a LAN to a satellite link, even without a spare replica. */
+/** Requires that datagram loss slows PBFT down without a cliff, from a LAN to a satellite link, even without a spare replica. One run misses that. */
 @Tag("slow")
 class TextbookRepairTest {
 
@@ -37,7 +37,9 @@ class TextbookRepairTest {
             for (double loss : List.of(0.01, 0.05)) {
                 Scenario lossy = twoOfSevenDown(roundTripMillis, rate, loss);
                 if (roundTripMillis == 600 && loss == 0.05 && seed == STALLING_SEED) {
-                    assertThat(Runner.run(lossy, seed).status()).isEqualTo(CheckStatus.UNDECIDED);
+                    RunResult stalled = Runner.run(lossy, seed);
+                    assertThat(stalled.status()).isEqualTo(CheckStatus.UNDECIDED);
+                    assertThat(stalled.wholeRunOperationsPerSecond()).isLessThan(0.8 * rate);
                     continue;
                 }
                 assertThat(median(lossy, rate, seed))

@@ -223,17 +223,18 @@ class PinnedFailureTest {
         assertThat(replay.whyUndecided() == null).as(replay.whyUndecided()).isEqualTo(passes);
     }
 
-    /** The only commit precedes the end of the fault, so no term is established without further operations. */
-    @Test
-    void theLongerRunHasALoadIfShrinkingRemovedIt() {
+    /** All commits precede the end of the fault, so no term is established without further operations. */
+    @ParameterizedTest
+    @ValueSource(strings = {"", "{at: 500ms, client: 0, kind: PUT, key: x, value: a}"})
+    void theLongerRunHasALoadIfShrinkingRemovedIt(String script) {
         Scenario scenario = Scenario.fromYaml("""
                 protocol: raft
                 options: {initialState: {term: 1, leader: 0}}
-                workload: {script: []}
+                workload: {script: [%s]}
                 faults: [pause: {node: 1, at: 1s, lasts: 100ms}]
                 checks: {synchronousHop: 30ms, linearizability: false}
                 duration: 8s
-                """);
+                """.formatted(script));
         assertThat(Runner.run(scenario, 1).checks())
                 .anyMatch(check -> check.name().equals("stability") && check.status() == CheckStatus.NOT_RUN);
 
