@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The view-change timer (OSDI'99 §4.4, §4.5.2). It runs while any request is pending, and restarts only when the oldest
- * request executes. Otherwise a primary could starve some clients while serving others. That includes the backlog of an
- * earlier view: if its executions extended the deadline, a faulty primary could pace them, and outlast the {@link LivenessBound}.
+ * request executes. Otherwise a primary could starve some clients while serving others. Requests from an earlier view
+ * do not restart it either. A faulty primary could execute one before each deadline, and so exceed the {@link LivenessBound}.
  *
  * <p>The primary runs the timer too. If f faulty replicas commit a batch with only some correct replicas, the primary
  * may be among those that lack it, and without the primary too few replicas would request a view change.
