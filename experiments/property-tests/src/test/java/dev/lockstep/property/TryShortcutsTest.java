@@ -10,7 +10,6 @@ import dev.lockstep.check.Invariant;
 import dev.lockstep.cluster.TestCluster;
 import dev.lockstep.cluster.TestDirectory;
 import dev.lockstep.node.ProtocolEvent;
-import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
@@ -19,7 +18,6 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -336,29 +334,6 @@ class TryShortcutsTest {
         } finally {
             assertThat(Thread.interrupted()).isTrue();
         }
-    }
-
-    @Test
-    void aPropertyWithoutCalmRunsRepeatsItsRunsWithoutFaults() {
-        Scenario faulty = ExploredTry.marked(Scenario.fromYaml("""
-                protocol: raft
-                nodes: 3
-                workload: {rate: 20}
-                options: {giveUpAfter: 3s}
-                duration: 20s
-                faults: [crash: {node: all, at: 3s, lasts: 12s}]
-                """));
-        List<CheckResult> checks = new ArrayList<>();
-
-        run(
-                Plain.class,
-                faulty,
-                scenario -> checks.addAll(Simulations.check(scenario, 1).checks()));
-
-        assertThat(checks)
-                .filteredOn(check -> check.name().equals("progress"))
-                .hasSize(2)
-                .allSatisfy(check -> assertThat(check.reason()).contains("a repeat without faults and loss passes"));
     }
 
     @Test

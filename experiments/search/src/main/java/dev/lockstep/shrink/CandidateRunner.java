@@ -220,8 +220,8 @@ final class CandidateRunner implements AutoCloseable {
             };
             try {
                 LogKinds log = new LogKinds(attempt.scenario().cluster());
-                Run run = Runner.prepare(attempt.scenario(), attempt.seed(), context == null ? List.of() : List.of(log))
-                        .seeking(sought);
+                Run run =
+                        Runner.prepare(attempt.scenario(), attempt.seed(), context == null ? List.of() : List.of(log));
                 return run.findViolation(ProgressListener.both(
                                 horizon, ProgressListener.cancellingWhen(() -> isDecided || isOver.getAsBoolean())))
                         .filter(violation -> FailureShape.of(violation).equals(shape))

@@ -52,7 +52,7 @@ public record OtherSeeds(int tried, @Nullable Capsule failure, String remark) {
         int tried = 0;
         String remark = "";
         for (long events = spentEvents; tried < MAX_SEEDS && events < MAX_EVENTS; ) {
-            Run run = Runner.prepare(scenario, capsule.seed() + ++tried).seeking(capsule.violation());
+            Run run = Runner.prepare(scenario, capsule.seed() + ++tried);
             status.accept("trying seed " + run.seed());
             Violation found = run.findViolation(progress).orElse(null);
             events += run.dispatchedEvents();

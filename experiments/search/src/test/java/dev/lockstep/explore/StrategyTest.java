@@ -9,14 +9,12 @@ import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.sampling.SampleSize;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
-import dev.lockstep.scenario.checks.CalmRepeat;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -35,29 +33,6 @@ class StrategyTest {
             assertThat(drawn).isEqualTo(second.scenario(seed));
             assertThat(Scenario.fromYaml(drawn.toYaml())).isEqualTo(drawn);
         }
-    }
-
-    @ParameterizedTest
-    @CsvSource({"GUIDED, nodes=3", "SHORT, nodes=3", "SWARM, checks.watchdog=20s", "PRIORITIES, checks.watchdog=20s"})
-    void theRepeatWithoutFaultsIsOmittedOnlyAfterSomeCalmRuns(StrategyName name, String change) {
-        Scenario start = ScenarioTree.of(base).with(List.of(change)).bind();
-        HuntPlan plan = Explorations.plan(start, Pins.NONE, name, 60);
-        CoverageRunner.Shortcuts shortcuts = CoverageRunner.Shortcuts.of(plan);
-
-        assertThat(LongStream.rangeClosed(1, 60)
-                        .takeWhile(seed -> !shortcuts.omitsCalmRepeat(seed))
-                        .mapToObj(name.on(start, Pins.NONE)::scenario))
-                .hasSizeLessThan(60)
-                .filteredOn(run -> run.randomFaults() == null && CalmRepeat.isCalm(run, run.faults()))
-                .hasSizeGreaterThan(1);
-    }
-
-    @ParameterizedTest
-    @EnumSource(names = {"RANDOM", "SWARM", "PRIORITIES"})
-    void aStrategyWithoutCalmRunsNeverOmitsThatRepeat(StrategyName name) {
-        HuntPlan plan = Explorations.plan(base, Pins.NONE, name, 60);
-
-        assertThat(CoverageRunner.Shortcuts.of(plan).omitsCalmRepeat(60)).isFalse();
     }
 
     @Tag("full")
