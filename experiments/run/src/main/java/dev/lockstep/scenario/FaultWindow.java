@@ -1,5 +1,6 @@
 package dev.lockstep.scenario;
 
+import dev.lockstep.data.Default;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -24,8 +25,31 @@ public record FaultWindow(
      * @param reason a human-readable clause
      * @param planned the description of the fault before its roles were resolved, which identifies it across seeds
      * @param generated whether the fault was generated from the seed instead of listed in the scenario
+     * @param kind how far the fault got
      */
-    public record NoEffect(String reason, String planned, boolean generated) {}
+    public record NoEffect(
+            String reason,
+            String planned,
+            boolean generated,
+            @Default("HARMLESS") Kind kind) {
+
+        /** How far a fault without effect got. */
+        public enum Kind {
+            /** It never began, because no node had its role. */
+            ROLE_VACANT,
+            /** It is a trigger that was armed, and injected nothing. */
+            NOT_TRIGGERED,
+            /** The run ended before its time. */
+            NOT_REACHED,
+            /** It found nothing to act on, like the crash of a node that is down. */
+            HARMLESS
+        }
+
+        /** Creates the reason of a fault that found nothing to act on. */
+        public NoEffect(String reason, String planned, boolean generated) {
+            this(reason, planned, generated, Kind.HARMLESS);
+        }
+    }
 
     /** Creates the window of a fault that had an effect. */
     public FaultWindow(String fault, double fromSeconds, double untilSeconds) {

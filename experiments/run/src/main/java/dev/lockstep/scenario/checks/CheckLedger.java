@@ -202,7 +202,12 @@ public record CheckLedger(
                 CheckResult decisive = second.status().compareTo(first.status()) < 0 ? second : first;
                 CheckResult counted = count(second) > count(first) ? second : first;
                 return new CheckResult(
-                        first.name(), decisive.status(), counted.examined(), counted.unit(), decisive.reason());
+                        first.name(),
+                        decisive.status(),
+                        counted.examined(),
+                        counted.unit(),
+                        decisive.reason(),
+                        decisive.kind());
             });
         }
         return List.copyOf(byName.values());

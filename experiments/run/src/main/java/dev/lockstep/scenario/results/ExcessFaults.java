@@ -125,8 +125,7 @@ final class ExcessFaults {
             return ledger;
         }
         CheckResult old = first.get();
-        CheckResult noted =
-                new CheckResult(old.name(), old.status(), old.examined(), old.unit(), join(old.reason(), note));
+        CheckResult noted = old.because(join(old.reason(), note), old.kind());
         return new CheckLedger(
                 ledger.checks().stream()
                         .map(check -> check.equals(old) ? noted : check)

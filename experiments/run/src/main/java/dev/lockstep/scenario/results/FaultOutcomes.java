@@ -74,7 +74,11 @@ record FaultOutcomes(List<FaultWindow> windows, FaultPlan effective, Map<Fault, 
                                 window.fault(),
                                 window.fromSeconds(),
                                 window.fromSeconds(),
-                                new FaultWindow.NoEffect(reason, planned, isGenerated)));
+                                new FaultWindow.NoEffect(
+                                        reason,
+                                        planned,
+                                        isGenerated,
+                                        dev.lockstep.store.migration.StoredVerdicts.kindOfFault(reason))));
             }
         }
         FaultEnds ends = new FaultEnds(resolved);

@@ -17,6 +17,7 @@ import dev.lockstep.measure.SlowOperation;
 import dev.lockstep.measure.SteadyLatency;
 import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckVerdict;
+import dev.lockstep.scenario.Expectations;
 import dev.lockstep.scenario.FaultImpact;
 import dev.lockstep.scenario.FaultWindow;
 import dev.lockstep.scenario.MachineUse;
@@ -91,6 +92,7 @@ public final class RunResultBuilder {
     List<LoadStep> loadSteps;
     List<CheckResult> checks;
     List<Decision> decisions;
+    Expectations expectations;
 
     @Nullable
     List<MachineUse> machines;
@@ -128,6 +130,7 @@ public final class RunResultBuilder {
         result.undecided = real.undecided();
         result.verdicts = real.verdicts();
         result.checks = real.checks();
+        result.expectations = real.expectations();
         result.faults = real.faults();
         result.faultImpacts = List.of();
         result.administration = real.administration();
@@ -210,6 +213,7 @@ public final class RunResultBuilder {
                 window,
                 lowerBounds,
                 caveats,
-                leaderRegions);
+                leaderRegions,
+                expectations);
     }
 }
