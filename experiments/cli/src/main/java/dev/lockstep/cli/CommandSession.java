@@ -8,7 +8,7 @@ import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.history.HistoryStore;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.RuntimeRevision;
-import dev.lockstep.page.Verdict;
+import dev.lockstep.page.Banner;
 import dev.lockstep.recording.HistoryFiles;
 import dev.lockstep.recording.Recorder;
 import dev.lockstep.recording.SessionPlan;
@@ -151,7 +151,7 @@ public final class CommandSession {
     }
 
     /** Returns the text of a verdict, in the colour of its tone if the output has colours. */
-    public String colored(Verdict verdict) {
+    public String colored(Banner verdict) {
         return isJson() ? verdict.text() : terminal.colored(verdict);
     }
 

@@ -1,7 +1,7 @@
 package dev.lockstep.cli;
 
 import dev.lockstep.node.Internal;
-import dev.lockstep.page.Verdict;
+import dev.lockstep.page.Banner;
 import java.io.Console;
 import java.io.File;
 import java.io.IOException;
@@ -46,7 +46,7 @@ public record Terminal(PrintStream out, PrintStream err, boolean isInteractive, 
     }
 
     /** Returns the text of a verdict, in the colour of its tone if there are colours. */
-    String colored(Verdict verdict) {
+    String colored(Banner verdict) {
         String style = switch (verdict.tone()) {
             case BAD -> Style.on(Style.bold, Style.fg_red);
             case WARNING -> Style.fg_yellow.on();

@@ -27,7 +27,7 @@ public final class TextWriter {
         String text = "";
         if (block instanceof Prose prose) {
             text = prose.text();
-        } else if (block instanceof Verdict verdict) {
+        } else if (block instanceof Banner verdict) {
             text = verdict.text();
         } else if (block instanceof Preformatted preformatted) {
             text = preformatted.text();

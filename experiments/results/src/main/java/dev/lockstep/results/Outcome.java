@@ -5,8 +5,8 @@ import com.google.common.collect.Lists;
 import dev.lockstep.data.ExtendedObject;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.node.Internal;
+import dev.lockstep.page.Banner;
 import dev.lockstep.page.Tone;
-import dev.lockstep.page.Verdict;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.runlog.RunLog;
 import dev.lockstep.scenario.CheckSummary;
@@ -69,7 +69,7 @@ public final class Outcome {
     private Function<List<String>, Frame> timelines = names -> {
         throw new InvalidInputException("this result has no resources over time");
     };
-    private Optional<Verdict> ofChecks = Optional.empty();
+    private Optional<Banner> ofChecks = Optional.empty();
     private Optional<String> fingerprint = Optional.empty();
     private boolean toleratesFailures;
     private Optional<String> whyNoVerdict = Optional.empty();
@@ -162,7 +162,7 @@ public final class Outcome {
 
     /** Adds a verdict that keeps the result from being established, without failing it. */
     public Outcome undecided(String verdict) {
-        summary.verdict(new Verdict(Tone.WARNING, verdict));
+        summary.verdict(new Banner(Tone.WARNING, verdict));
         isUndecided = true;
         return this;
     }
@@ -174,7 +174,7 @@ public final class Outcome {
 
     /** Adds a verdict that casts doubt only on something that was not requested. */
     public Outcome reservation(String verdict) {
-        summary.verdict(new Verdict(Tone.WARNING, verdict));
+        summary.verdict(new Banner(Tone.WARNING, verdict));
         hasReservation = true;
         return this;
     }
@@ -276,7 +276,7 @@ public final class Outcome {
         }
         Stream<String> verdicts = summary.verdicts().stream()
                 .filter(verdict -> verdict.tone() != Tone.GOOD)
-                .map(Verdict::text);
+                .map(Banner::text);
         return new Frame(
                 title,
                 table.labels(),
@@ -322,7 +322,7 @@ public final class Outcome {
     }
 
     /** Like {@link #with(RunLog)}, for a result that has its own words and fields for its checks, and adds its violations itself. */
-    public Outcome with(RunLog runs, Verdict verdict, List<String> undecided) {
+    public Outcome with(RunLog runs, Banner verdict, List<String> undecided) {
         log = runs;
         ofChecks = Optional.of(verdict);
         summary.verdict(leading(verdict));
@@ -330,7 +330,7 @@ public final class Outcome {
     }
 
     /** Returns the verdict of the checks as the summary of several runs states it, which separates safety from unserved requests. */
-    private Verdict leading(Verdict verdict) {
+    private Banner leading(Banner verdict) {
         CheckSummary.Counts runs = log.checks().runs();
         return verdict.tone() == Tone.WARNING && runs.total() > 1 && runs.undecided() > 0 && log.isSafe()
                 ? Verdicts.safe(log.checks())
@@ -378,7 +378,7 @@ public final class Outcome {
     }
 
     public Status status() {
-        Stream<Verdict> counted = summary.verdicts().stream()
+        Stream<Banner> counted = summary.verdicts().stream()
                 .filter(verdict -> !toleratesFailures || !ofChecks.equals(Optional.of(verdict)));
         if (isInterrupted) {
             return Status.INTERRUPTED;
@@ -407,7 +407,7 @@ public final class Outcome {
 
     /** The absence of a bad verdict is no pass: something must have been checked. */
     private boolean isEstablished() {
-        Stream<Verdict> evidence = ofChecks.isPresent() ? ofChecks.stream() : summary.verdicts().stream();
+        Stream<Banner> evidence = ofChecks.isPresent() ? ofChecks.stream() : summary.verdicts().stream();
         return evidence.anyMatch(verdict -> verdict.tone() == Tone.GOOD);
     }
 
@@ -419,7 +419,7 @@ public final class Outcome {
     public List<String> badVerdicts() {
         return summary.verdicts().stream()
                 .filter(verdict -> verdict.tone() != Tone.GOOD)
-                .map(Verdict::text)
+                .map(Banner::text)
                 .toList();
     }
 
@@ -429,8 +429,8 @@ public final class Outcome {
     }
 
     /** Returns the verdict with which the details end, because scripts read it from the last line. */
-    public Optional<Verdict> lastVerdict() {
-        Optional<Verdict> worst = summary.verdicts().stream().findFirst();
+    public Optional<Banner> lastVerdict() {
+        Optional<Banner> worst = summary.verdicts().stream().findFirst();
         return worst.filter(verdict -> verdict.tone() != Tone.GOOD && !worst.equals(ofChecks.map(this::leading)))
                 .or(() -> ofChecks)
                 .or(() -> worst);

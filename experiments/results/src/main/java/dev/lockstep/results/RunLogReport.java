@@ -1,11 +1,11 @@
 package dev.lockstep.results;
 
+import dev.lockstep.page.Banner;
 import dev.lockstep.page.Block;
 import dev.lockstep.page.Fact;
 import dev.lockstep.page.Facts;
 import dev.lockstep.page.Section;
 import dev.lockstep.page.TextWriter;
-import dev.lockstep.page.Verdict;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.runlog.RunLog;
 import dev.lockstep.scenario.CheckStatus;
@@ -36,7 +36,7 @@ public final class RunLogReport {
     }
 
     /** Returns the verdict of the checks, or empty if no run counts. */
-    public Optional<Verdict> verdict() {
+    public Optional<Banner> verdict() {
         return checks.runs().total() == 0
                 ? Optional.empty()
                 : Optional.of(Verdicts.of(checks, log.undecidedProbes() == 0 ? "runs" : "runs that count"));

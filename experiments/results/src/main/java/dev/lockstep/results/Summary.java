@@ -1,13 +1,13 @@
 package dev.lockstep.results;
 
 import dev.lockstep.node.Internal;
+import dev.lockstep.page.Banner;
 import dev.lockstep.page.Block;
 import dev.lockstep.page.Fact;
 import dev.lockstep.page.Facts;
 import dev.lockstep.page.Preformatted;
 import dev.lockstep.page.Prose;
 import dev.lockstep.page.Tone;
-import dev.lockstep.page.Verdict;
 import dev.lockstep.threshold.Thresholds;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -67,12 +67,12 @@ public final class Summary {
             List<String> notesAlone,
             List<Fact> footer) {}
 
-    public static final Verdict CROSSED = new Verdict(Tone.BAD, "A THRESHOLD WAS CROSSED");
+    public static final Banner CROSSED = new Banner(Tone.BAD, "A THRESHOLD WAS CROSSED");
 
     private static final List<Tone> WORST_FIRST = List.of(Tone.BAD, Tone.WARNING, Tone.PLAIN, Tone.GOOD);
 
     private final List<String> setUp = new ArrayList<>();
-    private final List<Verdict> verdicts = new ArrayList<>();
+    private final List<Banner> verdicts = new ArrayList<>();
     private final List<String> violations = new ArrayList<>();
     private final List<String> undecided = new ArrayList<>();
     private final List<String> findings = new ArrayList<>();
@@ -98,7 +98,7 @@ public final class Summary {
     }
 
     /** Adds a verdict. The worst is printed first. */
-    public Summary verdict(Verdict verdict) {
+    public Summary verdict(Banner verdict) {
         verdicts.add(verdict);
         return this;
     }
@@ -237,7 +237,7 @@ public final class Summary {
     }
 
     /** Returns the verdicts, the worst first. */
-    public List<Verdict> verdicts() {
+    public List<Banner> verdicts() {
         return verdicts.stream()
                 .sorted(Comparator.comparing(verdict -> WORST_FIRST.indexOf(verdict.tone())))
                 .toList();

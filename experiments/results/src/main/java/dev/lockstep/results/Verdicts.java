@@ -1,10 +1,10 @@
 package dev.lockstep.results;
 
+import dev.lockstep.page.Banner;
 import dev.lockstep.page.Block;
 import dev.lockstep.page.Cell;
 import dev.lockstep.page.Table;
 import dev.lockstep.page.Tone;
-import dev.lockstep.page.Verdict;
 import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
@@ -22,8 +22,8 @@ public final class Verdicts {
     private Verdicts() {}
 
     /** Returns the verdict for a list of checks. */
-    public static Verdict of(List<CheckResult> checks) {
-        return new Verdict(tone(CheckStatus.of(checks)), CheckText.verdict(checks));
+    public static Banner of(List<CheckResult> checks) {
+        return new Banner(tone(CheckStatus.of(checks)), CheckText.verdict(checks));
     }
 
     /**
@@ -31,14 +31,14 @@ public final class Verdicts {
      *
      * @param noun the word for the runs, such as {@code trials}
      */
-    public static Verdict of(CheckSummary summary, String noun) {
+    public static Banner of(CheckSummary summary, String noun) {
         boolean isPartial = summary.status() == CheckStatus.PASSED && !summary.allPassed();
-        return new Verdict(isPartial ? Tone.WARNING : tone(summary.status()), CheckText.verdict(summary, noun));
+        return new Banner(isPartial ? Tone.WARNING : tone(summary.status()), CheckText.verdict(summary, noun));
     }
 
     /** Returns the verdict of a measurement whose undecided runs only left requests unserved. */
-    public static Verdict safe(CheckSummary summary) {
-        return new Verdict(
+    public static Banner safe(CheckSummary summary) {
+        return new Banner(
                 Tone.WARNING,
                 "no safety violation in " + ReportNumbers.counted(summary.runs().total(), "run")
                         + "; requests went unserved in "
@@ -46,15 +46,15 @@ public final class Verdicts {
     }
 
     /** Returns the verdict for the finished runs of a study that may have been interrupted. */
-    public static Verdict soFar(Verdict verdict, boolean isComplete) {
+    public static Banner soFar(Banner verdict, boolean isComplete) {
         return verdict.tone() == Tone.GOOD && !isComplete
-                ? new Verdict(Tone.WARNING, "all checks held in the runs so far")
+                ? new Banner(Tone.WARNING, "all checks held in the runs so far")
                 : verdict;
     }
 
     /** Returns a failing verdict with a suffix such as {@code in some runs}. */
-    public static Verdict failed(String where) {
-        return new Verdict(Tone.BAD, ("A CHECK FAILED " + where).strip());
+    public static Banner failed(String where) {
+        return new Banner(Tone.BAD, ("A CHECK FAILED " + where).strip());
     }
 
     /** Returns a table with one row per check. */

@@ -2,11 +2,11 @@ package dev.lockstep.results;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.page.Banner;
 import dev.lockstep.page.Fact;
 import dev.lockstep.page.Facts;
 import dev.lockstep.page.Preformatted;
 import dev.lockstep.page.Section;
-import dev.lockstep.page.Verdict;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -15,7 +15,7 @@ class ReportTest {
     @Test
     void aPageBeginsWithTheSummaryOmitsEmptySectionsAndEndsWithTheCost() {
         TextTable table = new TextTable().text("name").row("a");
-        Verdict verdict = Verdicts.failed("");
+        Banner verdict = Verdicts.failed("");
         Facts cost = Facts.of(new Fact("time", "1 s"));
         Report report = new Report("Result")
                 .section("Names")

@@ -7,8 +7,8 @@ import dev.lockstep.bench.GridBaseline;
 import dev.lockstep.bench.SavedBaseline;
 import dev.lockstep.data.InputFiles;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.page.Banner;
 import dev.lockstep.page.Tone;
-import dev.lockstep.page.Verdict;
 import dev.lockstep.results.Outcome;
 import dev.lockstep.runner.JavaEntryPoint;
 import dev.lockstep.runner.StudyRunner;
@@ -75,7 +75,7 @@ final class BaselineGate {
                 BaselineSaveOutput.ofGrid(execution, choice.names(), file.toString(), (recorder, summary) -> {
                     if (replacesComparison) {
                         // a build that sets the property by mistake must not turn green
-                        summary.verdict(new Verdict(
+                        summary.verdict(new Banner(
                                 Tone.BAD,
                                 "BASELINE SAVED, NOT COMPARED: commit it, and run again without -D" + SAVE_PROPERTY));
                     }

@@ -5,6 +5,7 @@ import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.node.Internal;
 import dev.lockstep.page.AxisRange;
+import dev.lockstep.page.Banner;
 import dev.lockstep.page.Block;
 import dev.lockstep.page.Chart;
 import dev.lockstep.page.ChartAxis;
@@ -18,7 +19,6 @@ import dev.lockstep.page.Scale;
 import dev.lockstep.page.Section;
 import dev.lockstep.page.Series;
 import dev.lockstep.page.Tone;
-import dev.lockstep.page.Verdict;
 import dev.lockstep.results.Frame;
 import dev.lockstep.store.ConsoleText;
 import dev.lockstep.views.FrameFiles;
@@ -175,7 +175,7 @@ public final class Figure {
             return first(ChartImage.write(shown(), notes, style, file));
         }
         List<Block> blocks = new ArrayList<>();
-        notes.problems().forEach(line -> blocks.add(new Verdict(Tone.BAD, line)));
+        notes.problems().forEach(line -> blocks.add(new Banner(Tone.BAD, line)));
         blocks.add(shown());
         notes.all().forEach(line -> blocks.add(new Prose(line)));
         PageFile.write(new Page(name(), "", List.of(new Section("Figure", blocks))), file);

@@ -1,7 +1,7 @@
 package dev.lockstep.experiment;
 
+import dev.lockstep.page.Banner;
 import dev.lockstep.page.Tone;
-import dev.lockstep.page.Verdict;
 import dev.lockstep.results.Outcome;
 import dev.lockstep.study.StudyReport;
 import java.util.List;
@@ -92,15 +92,15 @@ public final class Study extends StudyResult<Study> {
         Outcome outcome = report.outcome();
         parts.stream()
                 .filter(Part::isRefuted)
-                .forEach(part -> outcome.summary().verdict(new Verdict(Tone.BAD, part.heading() + ": " + REFUTED)));
+                .forEach(part -> outcome.summary().verdict(new Banner(Tone.BAD, part.heading() + ": " + REFUTED)));
         if (parts.isEmpty()) {
             outcome.undecided(EMPTY);
         } else if (outcome.summary().verdicts().isEmpty()) {
             outcome.summary()
                     .verdict(
                             whyNotPassed().isEmpty()
-                                    ? new Verdict(Tone.GOOD, "all results passed")
-                                    : new Verdict(Tone.WARNING, "not all results passed"));
+                                    ? new Banner(Tone.GOOD, "all results passed")
+                                    : new Banner(Tone.WARNING, "not all results passed"));
         }
         return outcome;
     }

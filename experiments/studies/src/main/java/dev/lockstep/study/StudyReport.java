@@ -2,6 +2,7 @@ package dev.lockstep.study;
 
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.node.Internal;
+import dev.lockstep.page.Banner;
 import dev.lockstep.page.Block;
 import dev.lockstep.page.Fact;
 import dev.lockstep.page.Facts;
@@ -9,7 +10,6 @@ import dev.lockstep.page.Page;
 import dev.lockstep.page.Prose;
 import dev.lockstep.page.Section;
 import dev.lockstep.page.Tone;
-import dev.lockstep.page.Verdict;
 import dev.lockstep.results.Outcome;
 import dev.lockstep.results.Report;
 import dev.lockstep.results.Summary.Layout;
@@ -37,11 +37,11 @@ public final class StudyReport {
 
     /** Adds a section with the summary of a result, and on a page with its first {@code mainSections} sections. */
     public void add(String heading, String conclusion, Outcome part, int mainSections) {
-        List<Verdict> verdicts = part.summary().verdicts().stream()
+        List<Banner> verdicts = part.summary().verdicts().stream()
                 .filter(verdict -> verdict.tone() != Tone.GOOD)
                 .toList();
         verdicts.forEach(
-                verdict -> outcome.summary().verdict(new Verdict(verdict.tone(), heading + ": " + verdict.text())));
+                verdict -> outcome.summary().verdict(new Banner(verdict.tone(), heading + ": " + verdict.text())));
         outcome.summary().answer(conclusion.isEmpty() ? List.of() : List.of(heading + ": " + conclusion));
         outcome.revisions(part.revisions());
         report.section(heading)
@@ -58,8 +58,7 @@ public final class StudyReport {
         return outcome;
     }
 
-    private List<Block> content(
-            String heading, String conclusion, List<Verdict> verdicts, Page page, int mainSections) {
+    private List<Block> content(String heading, String conclusion, List<Banner> verdicts, Page page, int mainSections) {
         List<Block> blocks = new ArrayList<>(verdicts);
         if (!conclusion.isEmpty()) {
             blocks.add(new Prose(conclusion));
@@ -75,7 +74,7 @@ public final class StudyReport {
                 checks.addAll(section.blocks());
             } else if (i < mainSections && !section.heading().equals(Report.REPRODUCTION)) {
                 section.blocks().stream()
-                        .filter(block -> !(block instanceof Verdict))
+                        .filter(block -> !(block instanceof Banner))
                         .forEach(blocks::add);
             }
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.page.Band;
+import dev.lockstep.page.Banner;
 import dev.lockstep.page.Block;
 import dev.lockstep.page.Cell;
 import dev.lockstep.page.Chart;
@@ -16,7 +17,6 @@ import dev.lockstep.page.Preformatted;
 import dev.lockstep.page.Prose;
 import dev.lockstep.page.Table;
 import dev.lockstep.page.Tone;
-import dev.lockstep.page.Verdict;
 import dev.lockstep.runlog.RunLog;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.RunResult;
@@ -44,7 +44,7 @@ class RunPageTest {
         Page page = page(Thresholds.none());
 
         assertThat(opening(page).filter(block -> !(block instanceof Prose || block instanceof Folded)))
-                .hasExactlyElementsOfTypes(Verdict.class, Headlines.class, Multiples.class);
+                .hasExactlyElementsOfTypes(Banner.class, Headlines.class, Multiples.class);
         assertThat(first(page, Headlines.class).items())
                 .extracting(Headlines.Item::label)
                 .containsExactly("throughput", "p50 latency", "p99 latency", "availability", "downtime");
@@ -72,7 +72,7 @@ class RunPageTest {
                 Thresholds.parse("threshold", List.of("latency.p50<1us", "latency.p50<1h"), MetricRegistry.common());
         thresholds.add(RESULT, "with seed 1");
 
-        assertThat(first(page(thresholds), Verdict.class)).isEqualTo(new Verdict(Tone.BAD, "A THRESHOLD WAS CROSSED"));
+        assertThat(first(page(thresholds), Banner.class)).isEqualTo(new Banner(Tone.BAD, "A THRESHOLD WAS CROSSED"));
     }
 
     @Test
@@ -104,8 +104,8 @@ class RunPageTest {
         assertThat(Stream.of(
                         ExperimentReport.outcome(STALLED, null, oneFailed),
                         ExperimentReport.outcome(STALLED, new RunSummary(STALLED, RESULT, RunDetails.NONE), oneFailed)))
-                .extracting(outcome -> first(OutcomePage.of(outcome, ""), Verdict.class))
-                .containsOnly(new Verdict(Tone.BAD, "A CHECK FAILED in 1 of 3 runs"));
+                .extracting(outcome -> first(OutcomePage.of(outcome, ""), Banner.class))
+                .containsOnly(new Banner(Tone.BAD, "A CHECK FAILED in 1 of 3 runs"));
     }
 
     private static Page page(Thresholds thresholds) {

@@ -2,8 +2,8 @@ package dev.lockstep.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.page.Banner;
 import dev.lockstep.page.Tone;
-import dev.lockstep.page.Verdict;
 import dev.lockstep.results.Outcome;
 import dev.lockstep.results.Summary;
 import dev.lockstep.results.Wrapping;
@@ -115,8 +115,8 @@ class RunSummaryTest {
     @Test
     void theWorstVerdictComesFirst() {
         Summary summary = new Summary()
-                .verdict(new Verdict(Tone.GOOD, "no case is worse"))
-                .verdict(new Verdict(Tone.WARNING, "undecided"));
+                .verdict(new Banner(Tone.GOOD, "no case is worse"))
+                .verdict(new Banner(Tone.WARNING, "undecided"));
 
         assertThat(new SummaryText(summary, Summary.Layout.LEADING).lines(""))
                 .containsExactly("undecided", "no case is worse");

@@ -4,7 +4,7 @@ import com.google.common.base.Strings;
 import com.google.common.collect.Lists;
 import dev.lockstep.data.ExtendedObject;
 import dev.lockstep.node.Internal;
-import dev.lockstep.page.Verdict;
+import dev.lockstep.page.Banner;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.results.Frame;
 import dev.lockstep.results.FrameText;
@@ -41,7 +41,7 @@ public final class OutcomeJson {
             Map<String, Object> tables = new LinkedHashMap<>();
             outcome.tables().forEach(table -> tables.put(table.name(), of(table.frame())));
             shared.put("status", outcome.status().name());
-            shared.put("verdicts", Lists.transform(outcome.summary().verdicts(), Verdict::text));
+            shared.put("verdicts", Lists.transform(outcome.summary().verdicts(), Banner::text));
             shared.put("checks", outcome.log().checks());
             shared.put("notes", outcome.summary().notes());
             shared.put("tables", tables);

@@ -1,8 +1,8 @@
 package dev.lockstep.views;
 
 import dev.lockstep.node.Internal;
+import dev.lockstep.page.Banner;
 import dev.lockstep.page.Table;
-import dev.lockstep.page.Verdict;
 import dev.lockstep.results.Frame;
 import dev.lockstep.results.FrameText;
 import dev.lockstep.results.NamedTable;
@@ -36,12 +36,12 @@ public final class OutcomeText {
      * @param more what shows the details, such as {@code --verbose}
      */
     public static void print(Outcome outcome, PrintStream out, Layout layout, String more) {
-        print(outcome, out, layout, more, Verdict::text);
+        print(outcome, out, layout, more, Banner::text);
     }
 
     /** Like {@link #print(Outcome, PrintStream, Layout, String)}, with a function that colours a verdict. */
     public static void print(
-            Outcome outcome, PrintStream out, Layout layout, String more, Function<Verdict, String> colors) {
+            Outcome outcome, PrintStream out, Layout layout, String more, Function<Banner, String> colors) {
         SummaryText summary = new SummaryText(outcome.summary(), layout);
         List<String> lines = new ArrayList<>(summary.lines(more, colors));
         if (layout == Layout.LEADING) {

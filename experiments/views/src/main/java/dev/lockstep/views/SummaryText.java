@@ -1,11 +1,11 @@
 package dev.lockstep.views;
 
 import dev.lockstep.node.Internal;
+import dev.lockstep.page.Banner;
 import dev.lockstep.page.Facts;
 import dev.lockstep.page.Preformatted;
 import dev.lockstep.page.Table;
 import dev.lockstep.page.TextWriter;
-import dev.lockstep.page.Verdict;
 import dev.lockstep.results.Summary;
 import dev.lockstep.results.Summary.Layout;
 import dev.lockstep.results.Wrapping;
@@ -47,10 +47,10 @@ public final class SummaryText {
      * @param more what shows the rest, such as {@code --verbose}; unused if the rest follows
      */
     public List<String> lines(String more) {
-        return lines(more, Verdict::text);
+        return lines(more, Banner::text);
     }
 
-    List<String> lines(String more, Function<Verdict, String> colors) {
+    List<String> lines(String more, Function<Banner, String> colors) {
         int shownNotes = MAX_ITEMS;
         int shownItems = parts.excerpt().items();
         boolean isLimited = layout != Layout.LEADING && (shownItems > 0 || answer().size() <= MAX_ANSWER_LINES);
@@ -67,12 +67,11 @@ public final class SummaryText {
         return lines(more, colors, shownNotes, shownItems);
     }
 
-    private List<String> lines(String more, Function<Verdict, String> colors, int shownNotes, int shownItems) {
+    private List<String> lines(String more, Function<Banner, String> colors, int shownNotes, int shownItems) {
         String where = layout == Layout.LEADING ? " below" : ", shown by " + more;
         List<String> lines = new ArrayList<>();
-        for (Verdict verdict : summary.verdicts()) {
-            wrapped(List.of(verdict.text()))
-                    .forEach(line -> lines.add(colors.apply(new Verdict(verdict.tone(), line))));
+        for (Banner verdict : summary.verdicts()) {
+            wrapped(List.of(verdict.text())).forEach(line -> lines.add(colors.apply(new Banner(verdict.tone(), line))));
         }
         List<String> violations = first(parts.violations(), MAX_ITEMS, "and ", where);
         lines.addAll(layout == Layout.TERMINAL ? wrapped(violations) : violations);

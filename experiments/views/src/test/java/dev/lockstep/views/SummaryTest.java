@@ -2,8 +2,8 @@ package dev.lockstep.views;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.page.Banner;
 import dev.lockstep.page.Tone;
-import dev.lockstep.page.Verdict;
 import dev.lockstep.results.Summary;
 import dev.lockstep.results.Summary.Layout;
 import dev.lockstep.results.TextTable;
@@ -43,8 +43,8 @@ class SummaryTest {
                 .footer("fingerprint", "abc")
                 .notes(notes(1, 1))
                 .answer(table(1, 1, 0))
-                .verdict(new Verdict(Tone.GOOD, "all checks held"))
-                .verdict(new Verdict(Tone.BAD, "WORSE"));
+                .verdict(new Banner(Tone.GOOD, "all checks held"))
+                .verdict(new Banner(Tone.BAD, "WORSE"));
 
         assertThat(String.join("\n", new SummaryText(summary, Layout.ALONE).lines("--verbose")))
                 .containsSubsequence(

@@ -6,8 +6,8 @@ import dev.lockstep.cli.OptionValues;
 import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
 import dev.lockstep.data.NumberFormats;
+import dev.lockstep.page.Banner;
 import dev.lockstep.page.Tone;
-import dev.lockstep.page.Verdict;
 import dev.lockstep.recorded.HistoryCheck;
 import dev.lockstep.scenario.progress.ConsoleProgress;
 import java.io.PrintStream;
@@ -81,13 +81,13 @@ public final class CheckCommand extends Subcommand {
         out.println(session.colored(verdict(check)));
     }
 
-    private static Verdict verdict(HistoryCheck check) {
+    private static Banner verdict(HistoryCheck check) {
         if (check.contradiction() != null) {
-            return new Verdict(Tone.BAD, "NOT LINEARIZABLE: " + check.contradiction());
+            return new Banner(Tone.BAD, "NOT LINEARIZABLE: " + check.contradiction());
         }
         return check.undecided().isEmpty()
-                ? new Verdict(Tone.GOOD, "linearizable")
-                : new Verdict(
+                ? new Banner(Tone.GOOD, "linearizable")
+                : new Banner(
                         Tone.WARNING, "UNDECIDED: no violation was found, but linearizability was not established");
     }
 }

@@ -10,8 +10,8 @@ import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.page.Banner;
 import dev.lockstep.page.Tone;
-import dev.lockstep.page.Verdict;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.Runner;
@@ -141,7 +141,7 @@ public final class ReplayCommand extends Subcommand {
             return ExitCode.ofFailure(lasting.violations(), session);
         }
         Tone ofPass = lasting.whyUndecided() == null ? Tone.GOOD : Tone.WARNING;
-        out.println(session.colored(new Verdict(lasting.outcome().isFailure() ? Tone.BAD : ofPass, summary(lasting))));
+        out.println(session.colored(new Banner(lasting.outcome().isFailure() ? Tone.BAD : ofPass, summary(lasting))));
         replay.differences().stream()
                 .filter(difference -> !otherClasses.equals(Optional.of(difference)))
                 .forEach(difference -> out.println("  " + difference));

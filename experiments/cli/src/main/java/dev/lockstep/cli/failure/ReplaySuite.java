@@ -4,8 +4,8 @@ import dev.lockstep.cli.CommandSession;
 import dev.lockstep.cli.ExitCode;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.NumberFormats;
+import dev.lockstep.page.Banner;
 import dev.lockstep.page.Tone;
-import dev.lockstep.page.Verdict;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.scenario.progress.ConsoleProgress;
@@ -114,8 +114,8 @@ final class ReplaySuite {
      * @throws InvalidInputException if the directory contains no capsules
      */
     int run(Path folder) {
-        List<Line> lines = replay(
-                capsules(folder), line -> session.status(session.colored(new Verdict(line.tone(), line.text()))));
+        List<Line> lines =
+                replay(capsules(folder), line -> session.status(session.colored(new Banner(line.tone(), line.text()))));
         long failing = lines.stream().filter(Line::fails).count();
         long unreadable = lines.stream().filter(line -> line.problem() != null).count();
         long undecided = lines.stream().filter(line -> line.undecided() != null).count();

@@ -4,6 +4,7 @@ import dev.lockstep.history.RunThresholds;
 import dev.lockstep.history.SessionRow;
 import dev.lockstep.history.SessionVerdict;
 import dev.lockstep.history.StoredRunResult;
+import dev.lockstep.page.Banner;
 import dev.lockstep.page.Block;
 import dev.lockstep.page.Cell;
 import dev.lockstep.page.Page;
@@ -11,7 +12,6 @@ import dev.lockstep.page.Preformatted;
 import dev.lockstep.page.Prose;
 import dev.lockstep.page.Section;
 import dev.lockstep.page.Tone;
-import dev.lockstep.page.Verdict;
 import dev.lockstep.results.Report;
 import dev.lockstep.results.ScenarioBlock;
 import dev.lockstep.results.Summary;
@@ -35,7 +35,7 @@ public final class StoredRunPage {
         Page page = ofResult.apply(scenario);
         List<Section> sections = new ArrayList<>(page.sections());
         List<Block> first = new ArrayList<>(sections.get(0).blocks());
-        int verdicts = (int) first.stream().takeWhile(Verdict.class::isInstance).count();
+        int verdicts = (int) first.stream().takeWhile(Banner.class::isInstance).count();
         first.addAll(verdicts, details(stored.thresholds()));
         first.addAll(0, verdicts(stored.thresholds(), session, verdict));
         sections.set(0, new Section(sections.get(0).heading(), first));
@@ -58,10 +58,10 @@ public final class StoredRunPage {
         }
         boolean isImplied = verdict.tone() == thresholds.tone() && session.runs() == 1;
         if (verdict.tone() != Tone.GOOD && !isImplied) {
-            blocks.add(new Verdict(verdict.tone(), "its session (" + session.kind() + "): " + verdict.text()));
+            blocks.add(new Banner(verdict.tone(), "its session (" + session.kind() + "): " + verdict.text()));
         } else if (verdict.tone() == Tone.GOOD && thresholds.tone() == Tone.BAD) {
             blocks.add(
-                    new Verdict(Tone.PLAIN, "its session (" + session.kind() + ") searched for the limit, and passed"));
+                    new Banner(Tone.PLAIN, "its session (" + session.kind() + ") searched for the limit, and passed"));
         }
         return blocks;
     }

@@ -2,8 +2,8 @@ package dev.lockstep.history.report;
 
 import dev.lockstep.history.Trend;
 import dev.lockstep.history.TrendAlert;
+import dev.lockstep.page.Banner;
 import dev.lockstep.page.Tone;
-import dev.lockstep.page.Verdict;
 import dev.lockstep.results.Outcome;
 import dev.lockstep.results.ReportNumbers;
 import java.util.ArrayList;
@@ -52,7 +52,7 @@ public record TrendGate(List<FailOn> rules, List<String> metrics, boolean areReq
         } else if (trends.stream()
                 .flatMap(trend -> trend.latestRules().stream())
                 .anyMatch(this::covers)) {
-            outcome.summary().verdict(new Verdict(Tone.BAD, "FAILED: an alert of the latest period matches --fail-on"));
+            outcome.summary().verdict(new Banner(Tone.BAD, "FAILED: an alert of the latest period matches --fail-on"));
         } else if (!isComplete) {
             outcome.withoutVerdict("some runs could not be imported");
         } else if (trends.isEmpty()) {
@@ -65,17 +65,17 @@ public record TrendGate(List<FailOn> rules, List<String> metrics, boolean areReq
             doubts.forEach(outcome::undecided);
             if (doubts.isEmpty()) {
                 outcome.summary()
-                        .verdict(new Verdict(Tone.GOOD, "passed: no alert of the latest period matches --fail-on"));
+                        .verdict(new Banner(Tone.GOOD, "passed: no alert of the latest period matches --fail-on"));
             }
         }
     }
 
-    private static Verdict count(List<Trend> trends) {
+    private static Banner count(List<Trend> trends) {
         long alerting = trends.stream()
                 .filter(trend -> trend.latestRules().stream().anyMatch(rule -> rule != TrendAlert.Rule.REVISION))
                 .count();
         long across = trends.stream().filter(Trend::endsAcrossRevisions).count();
-        return new Verdict(
+        return new Banner(
                 alerting + across > 0 ? Tone.WARNING : Tone.PLAIN,
                 "alerts in the latest period: " + alerting + " of " + ReportNumbers.counted(trends.size(), "trend")
                         + (across > 0 ? "; not compared across a change of the runtime revision: " + across : ""));

@@ -8,10 +8,10 @@ import dev.lockstep.bench.SuiteChanges;
 import dev.lockstep.cost.CostComparison;
 import dev.lockstep.cost.CostDifference;
 import dev.lockstep.data.NumberFormats;
+import dev.lockstep.page.Banner;
 import dev.lockstep.page.Facts;
 import dev.lockstep.page.TextWriter;
 import dev.lockstep.page.Tone;
-import dev.lockstep.page.Verdict;
 import dev.lockstep.results.Frame;
 import dev.lockstep.results.Outcome;
 import dev.lockstep.results.ReportNumbers;
@@ -137,7 +137,7 @@ public final class BaselineReport {
             failures.add("NOT COMPARED: the baseline is of another runtime revision, and the runs differ in "
                     + abbreviated(acrossRevisions()));
         }
-        failures.forEach(text -> outcome.summary().verdict(new Verdict(Tone.BAD, text)));
+        failures.forEach(text -> outcome.summary().verdict(new Banner(Tone.BAD, text)));
         List<String> doubts = doubts();
         if (failures.isEmpty()
                 && (!changes.added().isEmpty() || !changes.removed().isEmpty())) {
@@ -155,7 +155,7 @@ public final class BaselineReport {
                     ? ""
                     : same + " of " + ReportNumbers.counted(simulated, "case") + (simulated == 1 ? " has" : " have")
                             + " unchanged fingerprints; ";
-            outcome.summary().verdict(new Verdict(Tone.GOOD, unchanged + "no case is worse"));
+            outcome.summary().verdict(new Banner(Tone.GOOD, unchanged + "no case is worse"));
         } else if (failures.isEmpty()) {
             doubts.forEach(outcome::undecided);
         }

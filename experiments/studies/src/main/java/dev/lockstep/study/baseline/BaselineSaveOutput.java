@@ -4,8 +4,8 @@ import dev.lockstep.bench.Baseline;
 import dev.lockstep.bench.BaselineCase;
 import dev.lockstep.bench.BaselineRecorder;
 import dev.lockstep.node.Internal;
+import dev.lockstep.page.Banner;
 import dev.lockstep.page.Tone;
-import dev.lockstep.page.Verdict;
 import dev.lockstep.results.Outcome;
 import dev.lockstep.results.Summary;
 import dev.lockstep.results.Wrapping;
@@ -56,8 +56,8 @@ public record BaselineSaveOutput(
         });
     }
 
-    private static Verdict notSaved(String cause, String place) {
-        return new Verdict(Tone.BAD, "BASELINE NOT SAVED, because " + cause + ": " + place);
+    private static Banner notSaved(String cause, String place) {
+        return new Banner(Tone.BAD, "BASELINE NOT SAVED, because " + cause + ": " + place);
     }
 
     @Override

@@ -3,8 +3,8 @@ package dev.lockstep.study.calibration;
 import dev.lockstep.calibration.fit.FitResult;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.node.Internal;
+import dev.lockstep.page.Banner;
 import dev.lockstep.page.Tone;
-import dev.lockstep.page.Verdict;
 import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.results.Frame;
 import dev.lockstep.results.FrameBuilder;
@@ -73,7 +73,7 @@ public final class FitReport {
                         .toList());
         if (!result.isPoor()) {
             outcome.summary()
-                    .verdict(new Verdict(
+                    .verdict(new Banner(
                             Tone.GOOD,
                             "fitted " + NumberFormats.counted(result.fitted().size(), "point")));
             return outcome;

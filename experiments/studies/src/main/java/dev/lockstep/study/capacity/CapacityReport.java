@@ -6,10 +6,10 @@ import dev.lockstep.data.NumberFormats;
 import dev.lockstep.metric.MetricLabel;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.node.Internal;
+import dev.lockstep.page.Banner;
 import dev.lockstep.page.Fact;
 import dev.lockstep.page.Facts;
 import dev.lockstep.page.Tone;
-import dev.lockstep.page.Verdict;
 import dev.lockstep.report.setup.CellNames;
 import dev.lockstep.results.Frame;
 import dev.lockstep.results.NamedTable;
@@ -84,7 +84,7 @@ public final class CapacityReport {
                 .chartOver(Frame.OFFERED, RunFigures.CPU_MAX, RunFigures.CARD_MAX, RunFigures.DISK_MAX);
         outcome.detail("seeds", "Search", tables.seeds());
         if (ofOtherFits.stream().anyMatch(CapacityReport::hasNoLoad)) {
-            outcome.summary().verdict(new Verdict(Tone.BAD, NO_LOAD + " with an equally good fit"));
+            outcome.summary().verdict(new Banner(Tone.BAD, NO_LOAD + " with an equally good fit"));
         }
         return outcome;
     }
@@ -125,7 +125,7 @@ public final class CapacityReport {
 
     /** Returns why a search has no capacity, or an empty string. */
     public static String whyNotFound(Saturation found) {
-        return verdict(found).map(Verdict::text).orElse("");
+        return verdict(found).map(Banner::text).orElse("");
     }
 
     private Outcome empty() {
@@ -192,7 +192,7 @@ public final class CapacityReport {
         long count = cells.stream().filter(applies).count();
         if (count > 0) {
             outcome.summary()
-                    .verdict(new Verdict(
+                    .verdict(new Banner(
                             tone,
                             text + " in "
                                     + NumberFormats.countedOf(
@@ -200,13 +200,13 @@ public final class CapacityReport {
         }
     }
 
-    private static Optional<Verdict> verdict(Saturation found) {
+    private static Optional<Banner> verdict(Saturation found) {
         int seeds = found.seeds().size();
         return found.seedsWithoutLoad() > 0
-                ? Optional.of(new Verdict(
+                ? Optional.of(new Banner(
                         Tone.BAD,
                         NO_LOAD + " with " + NumberFormats.countedOf(found.seedsWithoutLoad(), seeds, "seed")))
-                : Optional.of(new Verdict(
+                : Optional.of(new Banner(
                                 Tone.WARNING,
                                 CapacityTables.AT_LIMIT + " with "
                                         + NumberFormats.countedOf(found.seedsAtLimit(), seeds, "seed")))

@@ -11,9 +11,9 @@ import dev.lockstep.measure.Availability;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.RuntimeRevision;
+import dev.lockstep.page.Banner;
 import dev.lockstep.page.Facts;
 import dev.lockstep.page.Tone;
-import dev.lockstep.page.Verdict;
 import dev.lockstep.results.DeadlineText;
 import dev.lockstep.results.Frame;
 import dev.lockstep.results.NoteReport;
@@ -133,8 +133,8 @@ public record StoredStudy(StoredComparison stored, List<String> requested, doubl
             outcome.summary()
                     .verdict(
                             stored.hasSameRuns()
-                                    ? new Verdict(Tone.PLAIN, both + ", but their runs are the same")
-                                    : new Verdict(Tone.WARNING, both + ", so a difference may be the simulator's"));
+                                    ? new Banner(Tone.PLAIN, both + ", but their runs are the same")
+                                    : new Banner(Tone.WARNING, both + ", so a difference may be the simulator's"));
         }
         if (!stored.held()) {
             outcome.summary().verdict(Verdicts.failed("in the stored runs"));
@@ -145,7 +145,7 @@ public record StoredStudy(StoredComparison stored, List<String> requested, doubl
         } else if (!stored.checks().allPassed()) {
             outcome.summary().verdict(Verdicts.of(stored.checks(), "stored runs"));
         } else {
-            outcome.summary().verdict(new Verdict(Tone.GOOD, "no check failed in the stored runs"));
+            outcome.summary().verdict(new Banner(Tone.GOOD, "no check failed in the stored runs"));
         }
     }
 

@@ -5,8 +5,8 @@ import dev.lockstep.data.NumberFormats;
 import dev.lockstep.explore.Hunt;
 import dev.lockstep.explore.Scope;
 import dev.lockstep.node.Internal;
+import dev.lockstep.page.Banner;
 import dev.lockstep.page.Preformatted;
-import dev.lockstep.page.Verdict;
 import dev.lockstep.results.Frame;
 import dev.lockstep.results.NoteText;
 import dev.lockstep.results.Outcome;
@@ -123,7 +123,7 @@ public record HuntReport(Hunt hunt, List<Prey> prey) {
                 .notes(CoverageTable.warnings(hunt.coverage()))
                 .notes(notes.stream().map(note -> NoteText.PREFIX + note).toList())
                 .notes(List.of("note: latency and throughput are not checked; use thresholds or a baseline for them"));
-        Verdict verdict = new Verdict(Verdicts.of(hunt.checks(), "runs").tone(), summary(sequel.groups));
+        Banner verdict = new Banner(Verdicts.of(hunt.checks(), "runs").tone(), summary(sequel.groups));
         return outcome.with(RunLog.of(hunt.checks()), verdict, List.of());
     }
 

@@ -13,10 +13,10 @@ import dev.lockstep.growth.Size;
 import dev.lockstep.growth.Usage;
 import dev.lockstep.network.LinkOrdering;
 import dev.lockstep.node.Internal;
+import dev.lockstep.page.Banner;
 import dev.lockstep.page.Fact;
 import dev.lockstep.page.Facts;
 import dev.lockstep.page.Tone;
-import dev.lockstep.page.Verdict;
 import dev.lockstep.report.setup.Origin;
 import dev.lockstep.results.Frame;
 import dev.lockstep.results.FrameBuilder;
@@ -207,7 +207,7 @@ public final class GrowthReport {
                 .mapToInt(row -> row.failures() + row.flags().size())
                 .sum();
         if (failures > 0) {
-            outcome.summary().verdict(new Verdict(Tone.BAD, text));
+            outcome.summary().verdict(new Banner(Tone.BAD, text));
             if (rows.stream().mapToInt(GrowthRow::errorsOfChecks).sum() == failures) {
                 outcome.withoutVerdict(Outcome.CHECK_THREW);
             }
@@ -218,7 +218,7 @@ public final class GrowthReport {
         } else if (count(Grade.UNDECIDED) > 0) {
             outcome.undecided(text);
         } else {
-            outcome.summary().verdict(new Verdict(Tone.GOOD, text));
+            outcome.summary().verdict(new Banner(Tone.GOOD, text));
         }
     }
 

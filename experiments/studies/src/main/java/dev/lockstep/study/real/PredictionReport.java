@@ -4,8 +4,8 @@ import com.google.common.base.Strings;
 import dev.lockstep.measure.LatencyHistogram;
 import dev.lockstep.measure.WindowRequests;
 import dev.lockstep.node.Internal;
+import dev.lockstep.page.Banner;
 import dev.lockstep.page.Tone;
-import dev.lockstep.page.Verdict;
 import dev.lockstep.report.MeasuredRun;
 import dev.lockstep.report.Sparkline;
 import dev.lockstep.results.Frame;
@@ -44,13 +44,13 @@ public final class PredictionReport {
                     .textOnly(
                             histograms(percentiles(real.latencyHistogram()), percentiles(virtual.latencyHistogram())));
         }
-        Verdict verdict = RealReport.verdict(checks(run), run.real());
+        Banner verdict = RealReport.verdict(checks(run), run.real());
         String scope = verdict.tone() == Tone.GOOD ? " in virtual time; nothing was checked on real threads" : "";
         Outcome outcome = new RealOutcome(List.of(cell), thresholds, PredictionReport::checks)
                 .judged(
                         run.real().scenario() + ", predicted and measured",
                         details,
-                        new Verdict(verdict.tone(), verdict.text() + scope));
+                        new Banner(verdict.tone(), verdict.text() + scope));
         outcome.answer(
                 "errors",
                 Frame.rowsOf(PredictionError.of(run))

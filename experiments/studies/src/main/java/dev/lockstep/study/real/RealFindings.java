@@ -2,8 +2,8 @@ package dev.lockstep.study.real;
 
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.measure.Degradation;
+import dev.lockstep.page.Banner;
 import dev.lockstep.page.Tone;
-import dev.lockstep.page.Verdict;
 import dev.lockstep.realtime.ResourceUse;
 import dev.lockstep.results.NoteText;
 import dev.lockstep.results.Outcome;
@@ -54,7 +54,7 @@ final class RealFindings {
         addInterference(areTimingsRead ? outcome::undecided : outcome::reservation);
         Summary summary = outcome.summary();
         byRun(run -> new LeakText(run.real).leak().stream())
-                .forEach(leak -> summary.verdict(new Verdict(Tone.WARNING, leak)));
+                .forEach(leak -> summary.verdict(new Banner(Tone.WARNING, leak)));
         summary.violations(byRun(RealFindings::violations))
                 .notes(byRun(run -> notes(run.real).stream()).stream()
                         .map(note -> NoteText.PREFIX + note)

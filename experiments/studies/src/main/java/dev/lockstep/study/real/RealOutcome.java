@@ -4,9 +4,9 @@ import dev.lockstep.check.FailedCode;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.RuntimeRevision;
+import dev.lockstep.page.Banner;
 import dev.lockstep.page.Fact;
 import dev.lockstep.page.Facts;
-import dev.lockstep.page.Verdict;
 import dev.lockstep.report.RunSentences;
 import dev.lockstep.report.setup.SetUpText;
 import dev.lockstep.report.setup.SweepLines;
@@ -144,7 +144,7 @@ public final class RealOutcome {
     }
 
     /** Returns an outcome that has everything except its answer. */
-    Outcome judged(String title, Report details, Verdict ofChecks) {
+    Outcome judged(String title, Report details, Banner ofChecks) {
         List<Scenario> scenarios =
                 cells.stream().map(cell -> cell.cell().scenario()).toList();
         RealResult real = first.real();

@@ -3,11 +3,11 @@ package dev.lockstep.study.real;
 import dev.lockstep.measure.LatencyHistogram;
 import dev.lockstep.measure.WindowRequests;
 import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.page.Banner;
 import dev.lockstep.page.Chart;
 import dev.lockstep.page.Fact;
 import dev.lockstep.page.Facts;
 import dev.lockstep.page.Tone;
-import dev.lockstep.page.Verdict;
 import dev.lockstep.report.DecisionReport;
 import dev.lockstep.report.MachineReport;
 import dev.lockstep.report.MeasuredRun;
@@ -68,10 +68,10 @@ public final class RealReport {
     }
 
     /** Returns the verdict of the checks of one run. A run that was interrupted has not passed. */
-    static Verdict verdict(List<CheckResult> checks, RealResult real) {
-        Verdict verdict = Verdicts.of(checks);
+    static Banner verdict(List<CheckResult> checks, RealResult real) {
+        Banner verdict = Verdicts.of(checks);
         return real.stopped().equals("STOPPED") && verdict.tone() != Tone.BAD
-                ? new Verdict(
+                ? new Banner(
                         Tone.WARNING,
                         String.format(
                                 Locale.ROOT,

@@ -15,11 +15,11 @@ import dev.lockstep.bench.Spawning;
 import dev.lockstep.data.ExtendedObject;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.node.Internal;
+import dev.lockstep.page.Banner;
 import dev.lockstep.page.Fact;
 import dev.lockstep.page.Facts;
 import dev.lockstep.page.Preformatted;
 import dev.lockstep.page.Tone;
-import dev.lockstep.page.Verdict;
 import dev.lockstep.results.Frame;
 import dev.lockstep.results.Outcome;
 import dev.lockstep.results.Report;
@@ -294,12 +294,12 @@ public record BenchReport(BenchSuite suite, SweepResult result, BenchGrades grad
         return csv.toString();
     }
 
-    private Verdict verdict() {
+    private Banner verdict() {
         long missed = count(Grade.MISSED);
         return missed == 0
-                ? new Verdict(
+                ? new Banner(
                         Tone.GOOD, "every case " + (result.isComplete() ? "" : "so far ") + "meets its critical bounds")
-                : new Verdict(
+                : new Banner(
                         Tone.BAD,
                         missed + " of " + ReportNumbers.counted(rows().size(), "case")
                                 + (rows().size() == 1 ? " MISSED its" : " MISSED their") + " critical bounds");

@@ -7,11 +7,11 @@ import com.google.common.collect.Lists;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.node.Internal;
+import dev.lockstep.page.Banner;
 import dev.lockstep.page.Fact;
 import dev.lockstep.page.Facts;
 import dev.lockstep.page.Preformatted;
 import dev.lockstep.page.Tone;
-import dev.lockstep.page.Verdict;
 import dev.lockstep.report.setup.SetUpText;
 import dev.lockstep.results.Outcome;
 import dev.lockstep.results.Report;
@@ -111,13 +111,13 @@ public final class TuningReport {
         }
         Verification heldOut = tuning.verification();
         if (!tuning.keepsBounds()) {
-            outcome.summary().verdict(new Verdict(Tone.BAD, unmetBounds()));
+            outcome.summary().verdict(new Banner(Tone.BAD, unmetBounds()));
         } else if (tuning.held()
                 && heldOut != null
                 && !heldOut.isConfirmed()
                 && tuning.startCrossed().isEmpty()) {
             outcome.summary()
-                    .verdict(new Verdict(Tone.WARNING, "a setting was found, but these seeds cannot confirm its gain"));
+                    .verdict(new Banner(Tone.WARNING, "a setting was found, but these seeds cannot confirm its gain"));
         }
     }
 

@@ -10,9 +10,9 @@ import dev.lockstep.bench.SuiteChanges;
 import dev.lockstep.cost.CostComparison;
 import dev.lockstep.cost.CostDifference;
 import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.page.Banner;
 import dev.lockstep.page.Block;
 import dev.lockstep.page.Tone;
-import dev.lockstep.page.Verdict;
 import dev.lockstep.statistics.MedianRatio;
 import dev.lockstep.views.OutcomePage;
 import java.util.List;
@@ -24,8 +24,8 @@ class BaselineReportTest {
 
     @Test
     void eventsThatCostMoreMakeAPageBadThoughNoCaseIsWorse() {
-        assertThat(opening(true)).isEqualTo(new Verdict(Tone.BAD, "REGRESSION: EVENTS COST MORE real CPU time"));
-        assertThat(opening(false)).isEqualTo(new Verdict(Tone.GOOD, "no case is worse"));
+        assertThat(opening(true)).isEqualTo(new Banner(Tone.BAD, "REGRESSION: EVENTS COST MORE real CPU time"));
+        assertThat(opening(false)).isEqualTo(new Banner(Tone.GOOD, "no case is worse"));
     }
 
     @Test
@@ -34,7 +34,7 @@ class BaselineReportTest {
         CaseComparison busy = new CaseComparison("case", 2, 0, 0, List.of(), List.of(note), 0, false);
 
         assertThat(opening(report(List.of(busy), null)))
-                .isEqualTo(new Verdict(
+                .isEqualTo(new Banner(
                         Tone.WARNING,
                         "timings are INCONCLUSIVE, because other processes interfered: latencyP50Millis"));
     }

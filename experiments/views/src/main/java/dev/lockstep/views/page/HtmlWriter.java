@@ -4,6 +4,7 @@ import static dev.lockstep.views.page.HtmlText.escaped;
 
 import com.google.common.hash.Hashing;
 import dev.lockstep.page.Band;
+import dev.lockstep.page.Banner;
 import dev.lockstep.page.Block;
 import dev.lockstep.page.Cell;
 import dev.lockstep.page.Chart;
@@ -19,7 +20,6 @@ import dev.lockstep.page.Prose;
 import dev.lockstep.page.Section;
 import dev.lockstep.page.Table;
 import dev.lockstep.page.Tone;
-import dev.lockstep.page.Verdict;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -136,7 +136,7 @@ final class HtmlWriter {
     private void add(Block block) {
         if (block instanceof Prose prose) {
             html.append("<p>").append(escaped(prose.text())).append("</p>\n");
-        } else if (block instanceof Verdict verdict) {
+        } else if (block instanceof Banner verdict) {
             html.append("<p class=\"verdict ").append(tone(verdict.tone())).append("\">");
             html.append(escaped(verdict.text())).append("</p>\n");
         } else if (block instanceof Headlines headlines) {

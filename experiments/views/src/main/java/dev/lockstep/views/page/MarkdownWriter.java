@@ -1,5 +1,6 @@
 package dev.lockstep.views.page;
 
+import dev.lockstep.page.Banner;
 import dev.lockstep.page.Block;
 import dev.lockstep.page.Cell;
 import dev.lockstep.page.Chart;
@@ -16,7 +17,6 @@ import dev.lockstep.page.Prose;
 import dev.lockstep.page.Section;
 import dev.lockstep.page.Table;
 import dev.lockstep.page.Tone;
-import dev.lockstep.page.Verdict;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -44,7 +44,7 @@ final class MarkdownWriter {
     private void add(Block block) {
         if (block instanceof Prose prose) {
             paragraph(MarkdownText.paragraph(prose.text()));
-        } else if (block instanceof Verdict verdict) {
+        } else if (block instanceof Banner verdict) {
             paragraph("> **" + MarkdownText.oneLine(verdict.text()) + "**");
         } else if (block instanceof Headlines headlines) {
             add(headlines.table());

@@ -6,4 +6,4 @@ package dev.lockstep.page;
  * @param tone whether the outcome is good or bad
  * @param text the outcome, such as {@code all checks held}
  */
-public record Verdict(Tone tone, String text) implements Block {}
+public record Banner(Tone tone, String text) implements Block {}
