@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * the calling thread.
  *
  * <p>Equality cannot identify a scenario, because two tests may have equal ones and a property may change its own. So
- * each try receives new instances of the name and the description, which a builder passes on to a changed scenario.
+ * each try receives new instances of the name and the description, which a builder passes on to a changed scenario. Only
+ * the instances count, never their text.
  */
 final class CurrentTry {
 
@@ -37,6 +38,12 @@ final class CurrentTry {
         String label = new String(text.toCharArray());
         BY_LABEL.put(label, owner);
         return label;
+    }
+
+    /** Returns whether a scenario is a {@linkplain #labelled labelled} one, or was built from it. */
+    @SuppressWarnings("ReferenceEquality") // equal texts are different labels
+    static boolean isBuiltFrom(Scenario labelled, Scenario scenario) {
+        return labelled.name() == scenario.name() || labelled.description() == scenario.description();
     }
 
     /** Forgets the tries of a property that has ended. */

@@ -14,6 +14,7 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioBuilder;
 import java.lang.reflect.Method;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -62,16 +63,20 @@ class ExploredSpaceTest {
     @Tag("ci")
     @Test
     void writtenAttributesApplyEvenIfTheyEqualTheirDefaults() {
-        assertThat(sample("limited", 15)).anyMatch(ExploredTry::isExplored).allSatisfy(scenario -> {
-            assertThat(scenario.cluster()).isEqualTo(new Cluster(5, 1));
-            assertThat(scenario.network().ordering()).isEqualTo(LinkOrdering.IN_ORDER);
-            assertThat(scenario.administration()).isEmpty();
-            assertThat(scenario.checks().synchronousHop()).isNull();
-            assertThat(scenario.checks().liveness()).isNull();
-            assertThat(scenario.faults().flattened().filter(fault -> !(fault instanceof Fault.Heal)))
-                    .hasSizeLessThanOrEqualTo(4)
-                    .allMatch(fault -> FaultKind.of(fault) == FaultKind.CRASH);
-        });
+        RunningProperty property = property("limited");
+
+        assertThat(values(ExploredSpace.scenarios(annotation("limited"), property), 15))
+                .anyMatch(property.explored()::contains)
+                .allSatisfy(scenario -> {
+                    assertThat(scenario.cluster()).isEqualTo(new Cluster(5, 1));
+                    assertThat(scenario.network().ordering()).isEqualTo(LinkOrdering.IN_ORDER);
+                    assertThat(scenario.administration()).isEmpty();
+                    assertThat(scenario.checks().synchronousHop()).isNull();
+                    assertThat(scenario.checks().liveness()).isNull();
+                    assertThat(scenario.faults().flattened().filter(fault -> !(fault instanceof Fault.Heal)))
+                            .hasSizeLessThanOrEqualTo(4)
+                            .allMatch(fault -> FaultKind.of(fault) == FaultKind.CRASH);
+                });
     }
 
     @Test
@@ -87,8 +92,8 @@ class ExploredSpaceTest {
 
     @Test
     void aChangedScenarioHasDerivedDeadlinesInsteadOfTheGeneratedOnes() {
-        Scenario late = ExploredTry.marked(echo().checks(Checks.defaults().withRecovery(Duration.ofNanos(1)))
-                .build());
+        Scenario late = echo().checks(Checks.defaults().withRecovery(Duration.ofNanos(1)))
+                .build();
         RunningProperty property = property("defaults");
 
         assertThat(attempt(property, late, scenario -> Simulations.check(scenario, 1)))
@@ -112,23 +117,31 @@ class ExploredSpaceTest {
                 ", nodes: 5, duration: 100s, checks: {watchdog: null}, workload: {closedLoop: {thinkTime: 500ms}}}";
 
         assertThat(List.of("raft", "raft-stalling"))
-                .map(protocol -> ExploredTry.marked(Scenario.fromYaml("{protocol: " + protocol + rest)))
+                .map(protocol -> Scenario.fromYaml("{protocol: " + protocol + rest))
                 .map(scenario -> attempt(property("defaults"), scenario, body))
                 .containsExactly(Status.SATISFIED, Status.FALSIFIED);
     }
 
     @Test
-    void onlyAFewAssertionsOnUndecidedRunsOfExplorationAreDiscarded() {
-        Scenario undecided = undecided();
-        Consumer<Scenario> body =
-                scenario -> assertThat(Simulations.check(scenario, 1).status()).isEqualTo(CheckStatus.PASSED);
-        RunningProperty property = property("defaults");
+    void aPropertyIsCalledOnceWithTheTrueResultOfAnUndecidedRun() {
+        List<CheckStatus> seen = new ArrayList<>();
+        Consumer<Scenario> body = scenario -> {
+            seen.add(Simulations.check(scenario, 1).status());
+            assertThat(seen).endsWith(CheckStatus.PASSED);
+        };
 
-        assertThat(attempt(property, undecided, body)).isEqualTo(Status.FALSIFIED);
-        assertThat(attempt(property, ExploredTry.marked(undecided), body)).isEqualTo(Status.INVALID);
-        assertThat(property.omissions().lines()).singleElement().asString().contains("discarded 1 try");
-        assertThat(attempt(property, ExploredTry.marked(undecided), body)).isEqualTo(Status.INVALID);
-        assertThat(attempt(property, ExploredTry.marked(undecided), body)).isEqualTo(Status.FALSIFIED);
+        assertThat(attempt(property("defaults"), undecided(), body)).isEqualTo(Status.FALSIFIED);
+        assertThat(seen).containsExactly(CheckStatus.UNDECIDED);
+    }
+
+    @Test
+    void aNewNameAndDescriptionKeepTheDeadlines() {
+        Scenario late = echo().checks(Checks.defaults().withRecovery(Duration.ofNanos(1)))
+                .build();
+        Consumer<Scenario> body = scenario -> Simulations.check(
+                scenario.toBuilder().name("mine").description("reworded").build(), 1);
+
+        assertThat(attempt(property("defaults"), late, body)).isEqualTo(Status.FALSIFIED);
     }
 
     @Test
@@ -136,8 +149,7 @@ class ExploredSpaceTest {
         Consumer<Scenario> body = scenario ->
                 scenario.toBuilder().fault(Faults.atStart().node(99).crash()).build();
 
-        assertThat(attempt(property("defaults"), ExploredTry.marked(echo().build()), body))
-                .isEqualTo(Status.INVALID);
+        assertThat(attempt(property("defaults"), echo().build(), body)).isEqualTo(Status.INVALID);
     }
 
     @Test
@@ -154,7 +166,7 @@ class ExploredSpaceTest {
                 scenario -> assertThat(Integer.parseInt(scenario.protocol())).isZero());
 
         assertThat(bodies)
-                .map(body -> attempt(property("defaults"), ExploredTry.marked(undecided()), body))
+                .map(body -> attempt(property("defaults"), undecided(), body))
                 .containsOnly(Status.FALSIFIED);
     }
 
@@ -177,7 +189,9 @@ class ExploredSpaceTest {
                 return TryExecutionResult.falsified(e);
             }
         };
-        return new ExploredTry(property).execute(executor, List.of(scenario)).status();
+        return new ExploredTry(property)
+                .execute(executor, List.of(property.explored().add(scenario)))
+                .status();
     }
 
     private List<Scenario> sample(String name, int count) {

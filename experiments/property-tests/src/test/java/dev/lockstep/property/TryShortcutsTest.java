@@ -19,6 +19,7 @@ import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -164,8 +165,8 @@ class TryShortcutsTest {
     @ParameterizedTest
     @EnumSource
     void aChangedScenarioThatStallsFails(Way way) {
-        Scenario stalling = ExploredTry.marked(Scenario.fromYaml("{protocol: raft-stalling, nodes: 5, duration: 100s,"
-                + " checks: {watchdog: null}, workload: {closedLoop: {thinkTime: 500ms}}}"));
+        Scenario stalling = Scenario.fromYaml("{protocol: raft-stalling, nodes: 5, duration: 100s,"
+                + " checks: {watchdog: null}, workload: {closedLoop: {thinkTime: 500ms}}}");
 
         PropertyRun run = run(Plain.class, stalling, scenario -> {
             Scenario changed = scenario.toBuilder().nodes(3).build();
@@ -259,14 +260,14 @@ class TryShortcutsTest {
                                                         inPool(() -> Simulations.check((Scenario) late.get(0), 2));
                                                         return TryExecutionResult.satisfied();
                                                     },
-                                                    List.of(LATE)))
+                                                    List.of(second.explored().add(LATE))))
                                     .cause()
                                     .isInstanceOfSatisfying(
                                             ViolationError.class,
                                             error -> assertThat(error.seed()).isEqualTo(2));
                             return TryExecutionResult.satisfied();
                         },
-                        List.of(TIMELY));
+                        List.of(first.explored().add(TIMELY)));
 
         assertThat(outer.isSatisfied()).isTrue();
         assertThat(first.omissions().lines()).isEmpty();
@@ -371,11 +372,11 @@ class TryShortcutsTest {
     }
 
     private static Scenario explored(Duration recovery) {
-        return ExploredTry.marked(Scenario.builder("echo")
+        return Scenario.builder("echo")
                 .nodes(3)
                 .duration(Duration.ofSeconds(3))
                 .checks(Checks.defaults().withRecovery(recovery))
-                .build());
+                .build();
     }
 
     /** Signals that a run is in flight. */
@@ -420,7 +421,8 @@ class TryShortcutsTest {
 
         @Provide
         Arbitrary<Scenario> scenarios() {
-            return Arbitraries.randomValue(random -> generated);
+            return Arbitraries.randomValue(random ->
+                    Objects.requireNonNull(RunningProperty.current()).explored().add(generated));
         }
     }
 

@@ -8,7 +8,6 @@ import dev.lockstep.fault.FaultType;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.faults.AllowedFaults;
-import dev.lockstep.scenario.liveness.Environment;
 import dev.lockstep.scenario.results.UnavailableAttacks;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.sweep.Shard;
@@ -16,8 +15,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,9 +45,6 @@ public record HuntPlan(
 
     /** The default depth, at which an exhaustive search finishes in reasonable time. */
     public static final int USUAL_DEPTH = 8;
-
-    /** About one generated run in fifteen has no faults and loss, so this many include a few. */
-    private static final int RUNS_FOR_CALM_ONES = 50;
 
     /** Creates an unsharded plan with the default branch coverage. */
     public HuntPlan(
@@ -93,32 +87,11 @@ public record HuntPlan(
         return shard == null ? seeds.count() : shard.runCount(seeds.count());
     }
 
-    /** Returns whether the strategy chooses the length of the runs, so that they may end once their checks are decided. */
-    boolean mayEndRunsEarly() {
-        return strategy != StrategyName.RANDOM && !pins.has("duration") && !pins.has("workload");
-    }
-
-    /** Returns whether the strategy generates runs without faults and loss, so that a long exploration needs no repeats without them. */
-    boolean hasCalmRuns() {
-        // short runs include some, and long runs only if the scenario sets a watchdog
-        boolean inLongRuns =
-                scenario.checks().hasSetWatchdog() && scenario.checks().watchdog() != null;
-        boolean generatesSome = switch (strategy) {
-            case RANDOM, EXHAUSTIVE, ROUNDS -> false;
-            case SWARM, PRIORITIES -> inLongRuns;
-            case GUIDED, MIXED -> inLongRuns || !AllowedFaults.hasApplication(scenario);
-            case SHORT -> true;
-        };
-        return generatesSome
-                && Stream.of("faults", "randomFaults", "pauses", "churn").noneMatch(pins::has)
-                && !(pins.has("network") && Environment.loss(scenario.network()) > 0);
-    }
-
-    /** Returns the seeds whose runs have that repeat nevertheless, because an exploration may end before it has had a calm run. */
-    List<Long> firstSeeds() {
-        return IntStream.range(0, Math.min(seeds.count(), RUNS_FOR_CALM_ONES))
-                .mapToObj(seeds::at)
-                .toList();
+    /** Runs may end early only if the strategy chooses their length. */
+    Shortcuts shortcuts() {
+        return strategy == StrategyName.RANDOM || pins.has("duration") || pins.has("workload")
+                ? Shortcuts.NONE
+                : Shortcuts.EARLY_END;
     }
 
     @Internal

@@ -61,9 +61,10 @@ public final class RemoteRunner {
             JsonNode scenario,
             long seed,
             Rounds.@Nullable Plan rounds,
+            boolean hasTrials,
             @Nullable List<String> cover,
             @Nullable String disabledReason,
-            CoverageRunner.Shortcuts shortcuts,
+            Shortcuts shortcuts,
             long timeLimitNanos) {}
 
     /** An executor's response. Both fields are null if the instrumented classes threw an exception. */
@@ -143,9 +144,10 @@ public final class RemoteRunner {
                 ScenarioTree.of(run.scenario()).toJson(),
                 run.seed(),
                 run.rounds(),
+                run.hasTrials(),
                 disabledReason == null ? plan.cover() : null,
                 disabledReason,
-                CoverageRunner.Shortcuts.of(plan),
+                plan.shortcuts(),
                 budgetLeft == null ? Long.MAX_VALUE : budgetLeft.plus(GRACE).toNanos());
         Reply reply = LockstepMapper.json().read(send(request), Reply.class);
         if (reply.exception != null) {
@@ -208,12 +210,12 @@ public final class RemoteRunner {
                 .computeIfAbsent(
                         Optional.ofNullable(request.cover),
                         cover -> new CoverageRunner(
-                                scenario.protocol(), cover.orElse(null), CoverageRunner.Shortcuts.NONE, () -> false));
+                                scenario.protocol(), cover.orElse(null), Shortcuts.NONE, () -> false));
         CoverageRunner runner = new CoverageRunner(
                 shared, request.shortcuts, () -> System.nanoTime() - startNanos > request.timeLimitNanos);
         if (request.disabledReason != null) {
             runner.disable(request.disabledReason);
         }
-        return runner.attempt(new PlannedRun(scenario, request.seed, request.rounds));
+        return runner.attempt(new PlannedRun(scenario, request.seed, request.rounds, request.hasTrials));
     }
 }

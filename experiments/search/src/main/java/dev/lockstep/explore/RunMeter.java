@@ -77,9 +77,9 @@ final class RunMeter {
         return planned.seed();
     }
 
-    /** Returns the observers that the run needs, followed by another if there is one. */
-    List<Observer> observers(@Nullable Observer other) {
-        return Stream.concat(Stream.of(states, steps.logObserver(), log), Stream.ofNullable(other))
+    /** Returns the observers that the run needs, followed by others. */
+    List<Observer> observers(List<Observer> others) {
+        return Stream.concat(Stream.of(states, steps.logObserver(), log), others.stream())
                 .toList();
     }
 

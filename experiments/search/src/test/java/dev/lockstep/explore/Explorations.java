@@ -2,8 +2,10 @@ package dev.lockstep.explore;
 
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.store.Capsule;
 import dev.lockstep.sweep.Seeds;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.LongStream;
 
 /** Explores scenario files as the command does. */
@@ -36,6 +38,12 @@ public final class Explorations {
 
     public static Hunt run(HuntPlan plan) {
         return Hunter.of(plan, Trail.NONE, SILENT).run();
+    }
+
+    /** Executes one run as an exploration does. */
+    public static Optional<Capsule> failure(PlannedRun run) {
+        CoverageRunner runner = new CoverageRunner(run.scenario().protocol(), null, Shortcuts.EARLY_END, () -> false);
+        return Optional.ofNullable(runner.confirm(runner.attempt(run)).tried().failure());
     }
 
     public static List<String> failedChecks(HuntPlan plan) {

@@ -306,7 +306,7 @@ public final class ExploreCommand extends Subcommand {
                 String known = Protocols.named(name).name();
                 Scenario usual = isExhaustive ? StartingPoint.small(known) : StartingPoint.of(known, assignments);
                 Scenario assigned = StartingPoint.assigned(usual, assignments);
-                return new Source(assigned, Pins.of(assigned, assignments));
+                return new Source(assigned, Pins.of(assigned, assignments).fromName());
             }
             if (Catalog.named(name).isEmpty() && !name.contains(".") && !Files.exists(Path.of(name))) {
                 throw ScenarioSource.notFound(

@@ -32,20 +32,9 @@ import java.util.stream.Stream;
  * Watches the trials of a run from {@link EpisodeStrategy}, and prolongs those that stalled. A prolonged run repeats the run up to the
  * trial, whose fault and load then continue under the {@code liveness} check. It is an ordinary scenario, which replays and shrinks
  * without this class.
- *
- * <pre>{@code
- * if (Trials.areIn(scenario)) {
- *     Trials trials = new Trials(scenario, seed);
- *     RunResult result = Runner.prepare(scenario, seed, List.of(trials)).execute(ProgressListener.NONE);
- *     // if it passed, run each of trials.prolonged(scenario) with the same seed; EarlyEnd applies to them
- * }
- * }</pre>
  */
 @Internal
 public final class Trials implements Observer {
-
-    /** Marks a scenario whose closed loops are trials, so that a worker needs nothing but the scenario. */
-    static final String DESCRIPTION = "Generated episodes of faults, each followed by a trial of liveness";
 
     private final Scenario scenario;
     private final long seed;
@@ -53,7 +42,7 @@ public final class Trials implements Observer {
     private final BitSet stalled = new BitSet();
     private final Observer stalls;
 
-    /** Creates the observer for one run, with any seed, of a scenario that {@linkplain #areIn has trials}. */
+    /** Creates the observer for one run, with any seed, of a scenario whose closed loops are trials. */
     public Trials(Scenario scenario, long seed) {
         this.scenario = scenario;
         this.seed = seed;
@@ -77,11 +66,6 @@ public final class Trials implements Observer {
         Deployment<?> deployment = scenario.deployment();
         this.stalls = ids.perGroup(group ->
                 new Stalls(ids.one(), node -> ids.inRun(group, node), deployment.guarantees(), periods, stalled::set));
-    }
-
-    /** Returns whether a scenario has trials that may be prolonged. */
-    public static boolean areIn(Scenario scenario) {
-        return scenario.description().equals(DESCRIPTION) && scenario.workload() instanceof Phases;
     }
 
     @Override

@@ -3,9 +3,11 @@ package dev.lockstep.explore.generate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.explore.Explorations;
-import dev.lockstep.explore.Hunt;
+import dev.lockstep.explore.HuntPlan;
 import dev.lockstep.explore.Pins;
+import dev.lockstep.explore.PlannedRun;
 import dev.lockstep.explore.RegisterProtocol;
+import dev.lockstep.explore.Strategy;
 import dev.lockstep.explore.StrategyName;
 import dev.lockstep.fault.FaultType;
 import dev.lockstep.protocol.Cluster;
@@ -15,6 +17,7 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.scenario.Verdicts;
 import dev.lockstep.scenario.Violation;
+import dev.lockstep.store.Capsule;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -43,29 +46,41 @@ public class EpisodeStrategyTest {
         assertThat(Runner.run(Scenario.fromYaml(prolonged.get(0).toYaml()), 1).violations())
                 .extracting(Violation::invariant)
                 .containsExactly("liveness");
-        assertThat(Trials.areIn(prolonged.get(0))).isFalse();
     }
 
     @Test
     void explorationReportsTheProlongedRun() {
         Scenario scenario = withTrial("crash: {node: 0, at: 1001ms, restartAfter: 999ms}");
 
-        Hunt hunt = Explorations.run(Explorations.plan(scenario, Pins.NONE, StrategyName.RANDOM, 1));
+        Capsule failure =
+                Explorations.failure(new PlannedRun(scenario, 1, null, true)).orElseThrow();
 
-        assertThat(hunt.runs()).isOne();
-        assertThat(hunt.findings())
-                .singleElement()
-                .satisfies(finding -> assertThat(Runner.run(finding.capsule().resolvedScenario(), 1)
-                                .violations())
-                        .extracting(Violation::invariant)
-                        .containsExactly("liveness"));
+        assertThat(Runner.run(failure.resolvedScenario(), 1).violations())
+                .extracting(Violation::invariant)
+                .containsExactly("liveness");
+    }
+
+    @Test
+    void theDescriptionOfEpisodesGivesARunNoTrials() {
+        String description =
+                episodes("protocol: unreplicated-register").plan(1).scenario().description();
+        Scenario scenario = withTrial("crash: {node: 0, at: 1001ms, restartAfter: 999ms}").toBuilder()
+                .description(description)
+                .build();
+
+        assertThat(description).contains("trial");
+        assertThat(Explorations.failure(new PlannedRun(scenario, 1))).isEmpty();
     }
 
     @Tag("ci")
     @Test
     void theGuidedSearchIncludesEpisodes() {
-        assertThat(Explorations.generate(Explorations.plan("protocol: unreplicated-register", StrategyName.GUIDED, 24)))
-                .anyMatch(Trials::areIn);
+        HuntPlan plan = Explorations.plan("protocol: unreplicated-register", StrategyName.GUIDED, 24);
+        Strategy strategy = plan.strategy().on(plan.scenario(), plan.pins());
+
+        assertThat(LongStream.rangeClosed(1, 24)
+                        .mapToObj(seed -> strategy.draft(seed).builder().get()))
+                .anyMatch(PlannedRun::hasTrials);
     }
 
     @Test
@@ -113,7 +128,7 @@ public class EpisodeStrategyTest {
 
         assertThat(LongStream.rangeClosed(1, 3)
                         .boxed()
-                        .flatMap(seed -> prolonged(episodes.scenario(seed), seed).stream()
+                        .flatMap(seed -> prolonged(episodes.plan(seed).scenario(), seed).stream()
                                 .flatMap(run -> Runner.run(run, seed).violations().stream())))
                 .extracting(Violation::invariant)
                 .containsOnly("liveness");
@@ -124,14 +139,15 @@ public class EpisodeStrategyTest {
         EpisodeStrategy episodes =
                 episodes("{protocol: raft, faultModel: {except: [crash, isolate]}}", "nodes=5", "administration=[]");
 
-        assertThat(LongStream.rangeClosed(1, 4).mapToObj(episodes::scenario)).allSatisfy(scenario -> {
-            assertThat(scenario.nodes()).isEqualTo(5);
-            assertThat(scenario.administration()).isEmpty();
-            assertThat(scenario.faults().faults())
-                    .map(FaultType::of)
-                    .isNotEmpty()
-                    .doesNotContain(FaultType.CRASH, FaultType.ISOLATE);
-        });
+        assertThat(LongStream.rangeClosed(1, 4).mapToObj(episodes::plan).map(PlannedRun::scenario))
+                .allSatisfy(scenario -> {
+                    assertThat(scenario.nodes()).isEqualTo(5);
+                    assertThat(scenario.administration()).isEmpty();
+                    assertThat(scenario.faults().faults())
+                            .map(FaultType::of)
+                            .isNotEmpty()
+                            .doesNotContain(FaultType.CRASH, FaultType.ISOLATE);
+                });
     }
 
     @Test
@@ -150,13 +166,12 @@ public class EpisodeStrategyTest {
     private static Scenario withTrial(String faults) {
         return Scenario.fromYaml("""
                 protocol: unreplicated-register
-                description: %s
                 nodes: 3
                 duration: 3s
                 checks: {watchdog: null}
                 workload: {phases: [closedLoop: {thinkTime: 50ms, start: 1s, stop: 2s}]}
                 faults: [%s, heal: {at: 2s}]
-                """.formatted(Trials.DESCRIPTION, faults));
+                """.formatted(faults));
     }
 
     private static List<Scenario> prolonged(Scenario scenario, long seed) {
