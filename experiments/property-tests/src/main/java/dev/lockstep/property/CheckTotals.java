@@ -3,14 +3,12 @@ package dev.lockstep.property;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.explore.ResultAccumulator;
 import dev.lockstep.fault.FaultPlan;
-import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckSummary;
-import dev.lockstep.scenario.FaultWindow;
+import dev.lockstep.scenario.Judge;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.scenario.UndecidedChecks;
+import dev.lockstep.scenario.Verdict;
 import dev.lockstep.scenario.results.CheckText;
-import dev.lockstep.scenario.results.OpenRuns;
 import dev.lockstep.store.ConsoleText;
 import java.util.List;
 import java.util.Optional;
@@ -24,35 +22,37 @@ final class CheckTotals {
     private final Set<String> required = new TreeSet<>();
     private CheckSummary summary = CheckSummary.EMPTY;
 
-    private long open;
-    private String firstOpen = "";
+    private final OpenCount open = new OpenCount();
+
+    /** The runs that are open even if their faults need not happen. */
+    private final OpenCount openByChecks = new OpenCount();
 
     private @Nullable FaultPlan plan;
-    private boolean hasGeneratedFaults;
-    private long withoutRole;
-    private String firstWithoutRole = "";
+    private boolean faultsDiffer;
 
-    /** Counts a run, and the checks of the application that some run must decide. */
-    synchronized void add(Scenario scenario, RunResult result, List<String> requiredChecks) {
-        List<CheckResult> checks = ResultAccumulator.withImpliedPasses(result.checks(), scenario);
-        summary = summary.plus(checks);
-        required.addAll(requiredChecks);
-        if (OpenRuns.includes(scenario, checks) && open++ == 0) {
-            firstOpen = result.undecided().isEmpty()
-                    ? CheckText.verdict(checks)
-                    : result.undecided().get(0).text();
+    private static final class OpenCount {
+        private long count;
+        private String first = "";
+
+        void add(Verdict verdict) {
+            if (verdict.isOpen() && count++ == 0) {
+                first = verdict.causes().getFirst().text();
+            }
         }
     }
 
-    /** Counts whether the faults of a run found their roles. That is required only if all runs list the same faults. */
-    synchronized void addFaults(Scenario scenario, RunResult result) {
-        hasGeneratedFaults |= ExploredTry.isExplored(scenario) || (plan != null && !plan.equals(scenario.faults()));
-        plan = scenario.faults();
-        List<FaultWindow.NoEffect> missing = OpenRuns.faultsWithoutRole(result);
-        if (!missing.isEmpty() && scenario.checks().undecided() != UndecidedChecks.REPORT && withoutRole++ == 0) {
-            firstWithoutRole = "fault \"" + missing.get(0).planned() + "\": "
-                    + missing.get(0).reason();
-        }
+    /** Counts a run, and the checks of the application that some run must decide. */
+    synchronized void add(Scenario scenario, RunResult result, List<String> requiredChecks) {
+        summary = summary.plus(ResultAccumulator.withImpliedPasses(result.checks(), scenario));
+        required.addAll(requiredChecks);
+        open.add(result.verdict());
+        openByChecks.add(Judge.ofChecks(result.expectations(), result.checks()));
+    }
+
+    /** Records the faults that a run was given. If they differ between runs, the property generates them, and they need not happen. */
+    synchronized void addFaults(FaultPlan faults) {
+        faultsDiffer |= plan != null && !plan.equals(faults);
+        plan = faults;
     }
 
     synchronized boolean isEmpty() {
@@ -63,20 +63,19 @@ final class CheckTotals {
     synchronized Optional<AssertionError> undecided(String name) {
         Optional<AssertionError> never =
                 CheckedRuns.undecided(name + ": ", summary, check -> required.contains(check.name()));
-        return never.or(() -> tooMany(name, open, firstOpen))
-                .or(() -> tooMany(name, hasGeneratedFaults ? 0 : withoutRole, firstWithoutRole));
+        return never.or(() -> tooMany(name, faultsDiffer ? openByChecks : open));
     }
 
-    private Optional<AssertionError> tooMany(String name, long undecided, String first) {
+    private Optional<AssertionError> tooMany(String name, OpenCount undecided) {
         long runs = summary.runs().total();
-        if (OpenRuns.areTolerated(undecided, runs)) {
+        if (Judge.tolerates(undecided.count, runs)) {
             return Optional.empty();
         }
         String extent = runs == 1
                 ? ": "
-                : " in " + NumberFormats.countedOf(undecided, runs, "run")
+                : " in " + NumberFormats.countedOf(undecided.count, runs, "run")
                         + ", and only one in twenty is tolerated. The first: ";
-        return Optional.of(CheckedRuns.failure(name + ": UNDECIDED" + extent + first, summary));
+        return Optional.of(CheckedRuns.failure(name + ": UNDECIDED" + extent + undecided.first, summary));
     }
 
     synchronized void print(String name) {

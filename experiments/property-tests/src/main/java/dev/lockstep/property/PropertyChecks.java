@@ -4,7 +4,6 @@ import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.checks.ApplicationChecks;
-import dev.lockstep.scenario.results.OpenRuns;
 import dev.lockstep.store.ConsoleText;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -28,7 +27,7 @@ final class PropertyChecks {
     /** Counts a run of {@link Simulations#check} for the scenario that was passed to it. */
     synchronized void add(Scenario given, ExploredTry.Finished run) {
         attacks.add(given, run.result());
-        totals.addFaults(given, run.result());
+        totals.addFaults(given.faults());
         add(run.scenario(), run.result(), ApplicationChecks.names(given));
     }
 
@@ -65,14 +64,11 @@ final class PropertyChecks {
         }
     }
 
-    /** Checks and prints a run outside a property at once, if it neither passed nor failed, or lacks a fault. */
+    /** Checks and prints a run outside a property at once, if it neither passed nor failed. */
     static void concludeAlone(Scenario scenario, RunResult result) {
-        if (result.held()
-                && (result.status() != CheckStatus.PASSED
-                        || !OpenRuns.faultsWithoutRole(result).isEmpty())) {
+        if (result.held() && result.status() != CheckStatus.PASSED) {
             CheckTotals totals = new CheckTotals();
             totals.add(scenario, result, ApplicationChecks.names(scenario));
-            totals.addFaults(scenario, result);
             String name = result.scenario() + ", seed " + result.seed();
             totals.undecided(name).ifPresent(failure -> {
                 throw failure;

@@ -10,6 +10,7 @@ import dev.lockstep.protocol.Cluster;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioBuilder;
 import java.lang.reflect.Method;
@@ -132,6 +133,17 @@ class ExploredSpaceTest {
 
         assertThat(attempt(property("defaults"), undecided(), body)).isEqualTo(Status.FALSIFIED);
         assertThat(seen).containsExactly(CheckStatus.UNDECIDED);
+    }
+
+    @Test
+    void aGeneratedFaultNeedNotHappen() {
+        Scenario vacant = Scenario.fromYaml(
+                "{protocol: raft, nodes: 3, duration: 5s, faults: [crash: {node: previous leader, at: 2s}]}");
+        Consumer<Scenario> body =
+                scenario -> assertThat(Simulations.check(scenario, 1).status()).isEqualTo(CheckStatus.PASSED);
+
+        assertThat(Runner.run(vacant, 1).status()).isEqualTo(CheckStatus.UNDECIDED);
+        assertThat(attempt(property("defaults"), vacant, body)).isEqualTo(Status.SATISFIED);
     }
 
     @Test

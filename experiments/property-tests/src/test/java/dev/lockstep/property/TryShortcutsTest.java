@@ -165,8 +165,9 @@ class TryShortcutsTest {
     @ParameterizedTest
     @EnumSource
     void aChangedScenarioThatStallsFails(Way way) {
-        Scenario stalling = Scenario.fromYaml("{protocol: raft-stalling, nodes: 5, duration: 100s,"
-                + " checks: {watchdog: null}, workload: {closedLoop: {thinkTime: 500ms}}}");
+        Scenario stalling =
+                Scenario.fromYaml("{description: generated, protocol: raft-stalling, nodes: 5, duration: 100s,"
+                        + " checks: {watchdog: null}, workload: {closedLoop: {thinkTime: 500ms}}}");
 
         PropertyRun run = run(Plain.class, stalling, scenario -> {
             Scenario changed = scenario.toBuilder().nodes(3).build();
@@ -373,6 +374,7 @@ class TryShortcutsTest {
 
     private static Scenario explored(Duration recovery) {
         return Scenario.builder("echo")
+                .description("generated")
                 .nodes(3)
                 .duration(Duration.ofSeconds(3))
                 .checks(Checks.defaults().withRecovery(recovery))

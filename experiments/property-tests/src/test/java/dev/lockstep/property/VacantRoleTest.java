@@ -27,7 +27,7 @@ class VacantRoleTest {
     void aTestFailsUnlessItsScenarioWaivesTheVerdict() {
         assertThatThrownBy(() -> Simulations.check(crashingTheLeaderAt(0, ""), 1))
                 .isInstanceOf(AssertionError.class)
-                .hasMessageContainingAll("UNDECIDED", "no node had the role leader");
+                .hasMessageContainingAll("UNDECIDED", "\"crash leader at 0s\" never found a node in its role");
         assertThat(Simulations.check(crashingTheLeaderAt(0, "undecided: REPORT"), 1)
                         .faults())
                 .anyMatch(fault -> !fault.hadEffect());
@@ -36,7 +36,7 @@ class VacantRoleTest {
     @Test
     void aPropertyOverTheSeedsOfOneScenarioFails() {
         assertThat(PropertyRun.of(Listed.class, capsules).failure().orElseThrow())
-                .hasMessageContainingAll("UNDECIDED in", "no node had the role leader");
+                .hasMessageContainingAll("UNDECIDED in", "\"crash leader at 0s\" never found a node in its role");
     }
 
     @Test
