@@ -1,6 +1,6 @@
 package dev.lockstep.sweep;
 
-import dev.lockstep.scenario.settings.ProtocolChange;
+import dev.lockstep.scenario.DroppedSettings;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +30,7 @@ final class RepeatedCells {
     }
 
     private static Optional<Identity> identity(Cell cell) {
-        return ProtocolChange.note(cell.scenario()).map(note -> new Identity(cell.scenarioHash(), note));
+        return DroppedSettings.note(cell.scenario()).map(note -> new Identity(cell.scenarioHash(), note));
     }
 
     /** Returns the run with this index, which is simulated unless an equal one has completed. Any thread may call this. */

@@ -52,8 +52,7 @@ class StoredDefaultWorkloadTest {
 
     @ParameterizedTest
     @CsvSource({"rumor, raft, 0.5", "raft, rumor, 0", "raft, pbft, 0.5"})
-    void aStoredSweepOmitsAMixOfJavaOnlyIfItVariesWithTheProtocol(
-            String from, String to, double readShare, @TempDir Path directory) {
+    void aStoredSweepOmitsAMixThatJavaHasNotSet(String from, String to, double readShare, @TempDir Path directory) {
         ScenarioTree base = ScenarioTree.asWritten(
                 Scenario.builder(from).workload(Workloads.openLoop(50)).build());
         SweepPlan plan = Sweep.of(base).axis("protocol", from, to).plan();
@@ -66,7 +65,7 @@ class StoredDefaultWorkloadTest {
                 .isEqualTo(readShare);
         assertThat(stored.wholePlan(directory).cells()).isEqualTo(plan.cells());
         assertThat(stored.scenario().at("/workload/openLoop/operations").has("readShare"))
-                .isEqualTo(to.equals("pbft"));
+                .isFalse();
     }
 
     @Test

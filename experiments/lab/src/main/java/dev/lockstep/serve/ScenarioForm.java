@@ -14,6 +14,7 @@ import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.ReplicaSettings;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.scenario.syntax.FieldPaths;
 import dev.lockstep.scenario.syntax.ShortFields;
 import dev.lockstep.store.CommandForm;
 import dev.lockstep.threshold.Thresholds;
@@ -183,14 +184,14 @@ final class ScenarioForm {
         Scenario scenario = entry(name).scenario();
         if (protocol != null) {
             scenario = ScenarioTree.asWritten(scenario)
-                    .with(List.of(ScenarioTree.PROTOCOL + "="
+                    .with(List.of(FieldPaths.PROTOCOL + "="
                             + Protocols.named(protocol).name()))
                     .bind();
         }
         Map<String, String> fields = valuesOf(scenario);
         Map<String, List<String>> allowed = new LinkedHashMap<>(choices.of(scenario.protocol(), fields.keySet()));
         allowed.put(
-                ScenarioTree.PROTOCOL,
+                FieldPaths.PROTOCOL,
                 scenarios(false).stream()
                         .map(Choice::name)
                         .filter(known -> Catalog.ofProtocol(known).isPresent())
@@ -201,7 +202,7 @@ final class ScenarioForm {
 
     private static Map<String, String> valuesOf(Scenario scenario) {
         Map<String, String> fields = new LinkedHashMap<>();
-        addFields("", ScenarioTree.asWritten(scenario).toJson(), fields);
+        addFields("", ScenarioTree.asWritten(scenario).withDefaults().toJson(), fields);
         fields.keySet().removeAll(List.of("name", "description"));
         return fields;
     }

@@ -1,16 +1,21 @@
 package dev.lockstep.scenario;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.NumberFormats;
+import dev.lockstep.data.Suggestions;
 import dev.lockstep.host.CostModel;
 import dev.lockstep.network.Bandwidth;
 import dev.lockstep.network.Topology;
 import dev.lockstep.node.Internal;
-import dev.lockstep.scenario.settings.CostOrigin;
+import dev.lockstep.node.RuntimeRevision;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,12 +84,51 @@ public record FittedCosts(
 
     /** Returns the fit from which a scenario has its costs. */
     public static Optional<FittedCosts> of(Scenario scenario) {
-        return Optional.ofNullable(CostOrigin.of(scenario.unset()).fit());
+        return Optional.ofNullable(Written.of(scenario).fit());
     }
 
     /** Returns the warnings of a scenario's fit, and how these protocols, with its models, depart from what was fitted. */
     public static List<String> notesFor(Scenario scenario, List<String> protocols) {
-        return CostOrigin.of(scenario.unset()).notes(scenario, protocols);
+        FittedCosts fit = Written.of(scenario).fit();
+        if (fit == null) {
+            return List.of();
+        }
+        List<String> notes = new ArrayList<>(Objects.requireNonNullElse(fit.warnings(), List.of()));
+        String fittedFor = fit.fittedFor();
+        String others = protocols.stream()
+                .map(protocol ->
+                        protocol.equals(scenario.protocol()) ? scenario.preset().orElse(protocol) : protocol)
+                .filter(system -> !Suggestions.isSameName(system, fittedFor))
+                .collect(Collectors.joining(", "));
+        if (!others.isEmpty()) {
+            notes.add("the costs were fitted for " + fittedFor + ", and may not apply to " + others);
+        }
+        fit.sizeCaveat(scenario)
+                .ifPresent(caveat -> notes.add(caveat + ", so the cost of this workload's values is a guess"));
+        Integer revision = fit.runtimeRevision();
+        if (revision != null && revision != RuntimeRevision.LATEST) {
+            notes.add("the costs were fitted in runtime revision " + revision + ", and may not apply to revision "
+                    + RuntimeRevision.LATEST + "; calibrate with this scenario");
+        }
+        List<String> own = FitExpansion.ownPaths(scenario);
+        if (!own.isEmpty()) {
+            notes.add("the scenario overrides every fit in " + String.join(", ", own));
+        }
+        if (own.contains(FitExpansion.MESH_DELAY)) {
+            notes.add(
+                    "rtt or network.topology replaces the fitted delays of members and clients, which include their overhead; omit it to predict the measured network");
+        }
+        if (!Objects.equals(fit.bandwidth(), scenario.network().bandwidth())) {
+            notes.add(bandwidthNote(fit.bandwidth()));
+        }
+        return notes;
+    }
+
+    private static String bandwidthNote(@Nullable Bandwidth fitted) {
+        return fitted == null
+                ? "the costs were fitted without network.bandwidth and already include transmission, which now counts twice"
+                : "the costs were fitted with another bandwidth; to predict the measured network, set network.bandwidth to "
+                        + LockstepMapper.json().toTree(fitted);
     }
 
     /** Returns the reason why the fit does not apply to the value sizes of a scenario, if there is one. */
@@ -108,7 +152,7 @@ public record FittedCosts(
         Map<String, Scenario> distinct = new LinkedHashMap<>();
         for (Alternative alternative :
                 of(scenario).map(FittedCosts::alternatives).orElse(List.of())) {
-            Scenario other = CostOrigin.of(scenario.unset()).under(alternative, scenario);
+            Scenario other = FitExpansion.under(alternative, scenario);
             if (!other.equals(scenario) && !distinct.containsValue(other)) {
                 distinct.put(alternative.label(), other);
             }

@@ -7,7 +7,7 @@ import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.TextFiles;
 import dev.lockstep.node.Internal;
-import dev.lockstep.scenario.settings.CostOrigin;
+import dev.lockstep.scenario.syntax.FieldPaths;
 import dev.lockstep.scenario.syntax.FormatHeader;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -54,10 +54,10 @@ public final class MeasuredParts {
             if (!part.isObject()) {
                 throw new InvalidInputException(file + " has no " + field);
             }
-            if (field.equals(CostOrigin.COSTS) && FittedCosts.isIn(tree)) {
+            if (field.equals(FieldPaths.COSTS) && FittedCosts.isIn(tree)) {
                 // validated here, where an error can name the file
                 LockstepMapper.yaml().bind(tree, FittedCosts.class);
-                scenario.putObject(field).set(CostOrigin.FIT, tree);
+                scenario.putObject(field).set(FitExpansion.FIT, tree);
             } else {
                 scenario.set(field, part);
             }

@@ -36,14 +36,12 @@ public record MetricSelection(List<String> names, List<Metric> added, Map<String
     }
 
     public static MetricSelection of(Scenario scenario) {
-        return scenario.unset().origin(MetricSelection.class).orElse(NONE);
+        return scenario.unset().attached(MetricSelection.class).orElse(NONE);
     }
 
     /** Returns the scenario with this selection instead of its own, unless this one is empty. */
     public Scenario applyTo(Scenario scenario) {
-        return names.isEmpty() && added.isEmpty()
-                ? scenario
-                : scenario.toBuilder().unset(scenario.unset().withOrigin(this)).unvalidated();
+        return names.isEmpty() && added.isEmpty() ? scenario : scenario.attaching(this);
     }
 
     /** Selects a registered metric. */

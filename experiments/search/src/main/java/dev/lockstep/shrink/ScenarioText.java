@@ -40,10 +40,7 @@ public final class ScenarioText {
     /** Returns the YAML to save for a capsule, which records the runtime revision in which it failed. */
     static String saved(Capsule capsule, Consumer<JsonNode> rewritePaths) {
         return whole(
-                capsule.resolvedScenario().toBuilder()
-                        .savedIn(capsule.revision())
-                        .unvalidated(),
-                rewritePaths);
+                capsule.resolvedScenario().edit().savedIn(capsule.revision()).toScenario(), rewritePaths);
     }
 
     /** Returns the YAML including the name. Falls back to the full YAML if the minimal form does not round-trip. */

@@ -129,8 +129,8 @@ public final class Experiment {
     public Experiment compareWith(String arm, UnaryOperator<ScenarioBuilder> change) {
         return with(setup.grid.with(new Grid.Arm(
                 arm,
-                (base, fixed) -> ScenarioTree.asWritten(
-                        change.apply(base.with(fixed).bind().toBuilder()).unvalidated()),
+                (base, fixed) ->
+                        change.apply(base.with(fixed).bind().toBuilder()).toTree(),
                 false)));
     }
 

@@ -1,6 +1,5 @@
 package dev.lockstep.scenario.defaults;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.RecordCopy;
 import dev.lockstep.data.UnsetFields;
 import dev.lockstep.network.LinkOrdering;
@@ -11,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The links of a scenario that sets no {@code network.ordering}: TCP, unless the protocol runs on datagrams. */
 public final class DefaultOrdering {
-    private static final String NETWORK = "network";
     private static final String ORDERING = "ordering";
 
     private DefaultOrdering() {}
@@ -25,41 +23,20 @@ public final class DefaultOrdering {
     }
 
     /** Returns whether Java code has chosen the ordering, unlike in {@code NetworkConfig.defaults().withLoss(0.2)}. */
-    private static boolean statesOrdering(NetworkConfig network) {
+    public static boolean isStatedBy(NetworkConfig network) {
         return network.ordering() != LinkOrdering.IN_ORDER
                 || UnsetFields.statedBy(network).contains(ORDERING);
     }
 
     /** Returns the network that replaces the current one. Unless it states an ordering, the protocol's own stays. */
     public static NetworkConfig replacing(NetworkConfig current, NetworkConfig next, Protocol<?> protocol) {
-        return statesOrdering(next) || current.ordering() != ordering(protocol)
+        return isStatedBy(next) || current.ordering() != ordering(protocol)
                 ? next
                 : withOrdering(next, current.ordering());
     }
 
-    /** Returns the network for another protocol, which gets its own ordering unless the user has chosen one. */
-    public static NetworkConfig moved(NetworkConfig network, Protocol<?> from, Protocol<?> to, SettingOrigin origin) {
-        return isUnset(network.ordering().name(), from, origin) ? withOrdering(network, ordering(to)) : network;
-    }
-
-    /** Removes the ordering from written-out fields, unless the user has chosen it. */
-    public static void removeOrdering(ObjectNode fields, @Nullable Protocol<?> protocol, SettingOrigin origin) {
-        if (fields.get(NETWORK) instanceof ObjectNode network
-                && isUnset(network.path(ORDERING).asText(), protocol, origin)) {
-            network.remove(ORDERING);
-        }
-    }
-
-    private static boolean isUnset(String ordering, @Nullable Protocol<?> protocol, SettingOrigin origin) {
-        return ordering.equals(ordering(protocol).name()) && !origin.isSet(NETWORK + "." + ORDERING);
-    }
-
-    /** Returns the origin after Java code has passed a network. */
-    public static SettingOrigin after(NetworkConfig network, SettingOrigin origin) {
-        return statesOrdering(network) ? origin.write(NETWORK + "." + ORDERING) : origin;
-    }
-
-    private static NetworkConfig withOrdering(NetworkConfig network, LinkOrdering ordering) {
+    /** Returns a network with another ordering, which it does not state. */
+    public static NetworkConfig withOrdering(NetworkConfig network, LinkOrdering ordering) {
         return network.ordering() == ordering ? network : RecordCopy.with(network, ORDERING, ordering);
     }
 }

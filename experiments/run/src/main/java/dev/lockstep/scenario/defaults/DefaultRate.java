@@ -70,19 +70,20 @@ public record DefaultRate(String protocol, int nodes, int groups) {
     public static Optional<DefaultRate> sharedIn(Scenario scenario) {
         return canShare(scenario)
                 ? Optional.of(of(scenario))
-                        .filter(rate -> rate.equals(scenario.unset().context()))
+                        .filter(rate ->
+                                scenario.unset().attached(DefaultRate.class).equals(Optional.of(rate)))
                 : Optional.empty();
     }
 
     /** Returns a scenario whose default rate is at most this one, unless it {@linkplain #canShare cannot share} it. */
     public Scenario shareWith(Scenario scenario) {
-        return canShare(scenario)
-                ? scenario.toBuilder().unset(scenario.unset().withContext(this)).unvalidated()
-                : scenario;
+        return canShare(scenario) ? scenario.attaching(this) : scenario;
     }
 
     DefaultRate orShared(UnsetFields unset) {
-        return unset.context() instanceof DefaultRate shared && LOWEST_FIRST.compare(shared, this) <= 0 ? shared : this;
+        return unset.attached(DefaultRate.class)
+                .filter(shared -> LOWEST_FIRST.compare(shared, this) <= 0)
+                .orElse(this);
     }
 
     /** Returns the operations per second of all clients and groups together. */

@@ -47,7 +47,7 @@ public final class DefaultWorkload {
     /** Gives the parts of a workload that the user has not set the defaults of the cluster. */
     public static Workload complete(Workload workload, DefaultRate own, Record options, UnsetFields unset) {
         OperationMix mix = DefaultMix.of(Protocols.named(own.protocol()), options);
-        return OmittedLoad.complete(DefaultMix.applyTo(workload, mix), OmittedMix.asInFile(unset), own, mix);
+        return OmittedLoad.complete(DefaultMix.applyTo(workload, mix), unset, own, mix);
     }
 
     /** Returns whether the arrivals follow the default rate. */

@@ -10,6 +10,7 @@ import dev.lockstep.workload.Phases;
 import dev.lockstep.workload.Rate;
 import dev.lockstep.workload.Renewals;
 import dev.lockstep.workload.Workload;
+import dev.lockstep.workload.Workloads;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -50,14 +51,34 @@ public final class OmittedLoad {
         return paths;
     }
 
-    /** Removes the omitted parts from a scenario whose fields are all written out. */
-    public static void remove(JsonNode fields, UnsetFields unset) {
+    /** Returns the paths of the parts that Java code has omitted: the kinds of operations in a loop such as {@code openLoop(50)}. */
+    public static List<String> in(Workload workload) {
+        return in(workload, DefaultWorkload.FIELD).toList();
+    }
+
+    private static Stream<String> in(Workload workload, String path) {
+        return switch (workload) {
+            case Phases all ->
+                IntStream.range(0, all.phases().size())
+                        .boxed()
+                        .flatMap(i -> in(all.phases().get(i), path + ".phases." + i));
+            case Renewals renewals ->
+                Stream.ofNullable(renewals.load()).flatMap(load -> in(load, path + ".renewals.load"));
+            case ClosedLoop closed when Workloads.isUnset(closed.operations()) -> kindsOf(path + "." + CLOSED_LOOP);
+            case OpenLoop open when Workloads.isUnset(open.operations()) -> kindsOf(path + "." + OPEN_LOOP);
+            default -> Stream.empty();
+        };
+    }
+
+    /** Returns the workload of a scenario's fields as a file has it. The fields are modified. */
+    public static JsonNode asInFile(JsonNode fields, UnsetFields unset) {
         loops(fields).forEach((path, loop) -> {
             loop.properties().removeIf(part -> unset.contains(path + "." + part.getKey()));
             if (loop.get(OPERATIONS) instanceof ObjectNode mix) {
                 mix.properties().removeIf(part -> unset.contains(ofMix(path, part.getKey())));
             }
         });
+        return fields.path(DefaultWorkload.FIELD);
     }
 
     /** Returns the paths of the open loops that omit their rate. */
@@ -111,7 +132,7 @@ public final class OmittedLoad {
     }
 
     /** Returns the paths of the parts of a loop that select its kinds of operations. */
-    static Stream<String> kindsOf(String loop) {
+    private static Stream<String> kindsOf(String loop) {
         return KINDS.stream().map(part -> ofMix(loop, part));
     }
 

@@ -61,15 +61,13 @@ public final class TakenNames {
 
     /** Returns the scenario as part of a study in which other protocols have taken these names. */
     public static Scenario withholding(Scenario scenario, List<String> names) {
-        return scenario.toBuilder()
-                .unset(scenario.unset().withOrigin(new Withheld(names)))
-                .unvalidated();
+        return scenario.attaching(new Withheld(names));
     }
 
     /** Removes the built-in values that a {@link #withholding} scenario would put in a column of the user's. */
     public static RunResult withoutWithheld(Scenario scenario, RunResult result) {
         List<String> names =
-                scenario.unset().origin(Withheld.class).map(Withheld::names).orElse(List.of());
+                scenario.unset().attached(Withheld.class).map(Withheld::names).orElse(List.of());
         if (names.isEmpty()) {
             return result;
         }

@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.Features;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.Protocols;
-import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.scenario.syntax.FieldAssignment;
+import dev.lockstep.scenario.syntax.FieldPaths;
 import dev.lockstep.scenario.syntax.JsonTrees;
 import java.util.List;
 import java.util.stream.Stream;
@@ -51,7 +51,7 @@ public final class FeatureSwitches {
 
     private List<String> switchesAt(List<String> path) {
         int options = path.get(0).equals("overrides") ? 2 : 0;
-        if (path.size() <= options + 1 || !path.get(options).equals(ScenarioTree.OPTIONS)) {
+        if (path.size() <= options + 1 || !path.get(options).equals(FieldPaths.OPTIONS)) {
             return List.of();
         }
         try {

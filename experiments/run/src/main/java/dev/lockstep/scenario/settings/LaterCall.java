@@ -3,7 +3,6 @@ package dev.lockstep.scenario.settings;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.UnsetFields;
-import dev.lockstep.scenario.ScenarioBuilder;
 import dev.lockstep.scenario.defaults.DefaultWorkload;
 import dev.lockstep.scenario.syntax.JsonTrees;
 import dev.lockstep.scenario.syntax.ShortFields;
@@ -11,10 +10,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** A call of the builder that passes a whole field, such as {@link ScenarioBuilder#network}, and its effect on earlier assignments. */
-final class LaterCall {
+/** A call of the builder that passes a whole field, such as {@code network(...)}, and its effect on earlier assignments. */
+public final class LaterCall {
     /** What the argument says about the path of an earlier assignment, from the weakest statement to the strongest. */
-    enum Effect {
+    public enum Effect {
         /** It only has the default there. */
         LEAVES,
         /** It has the default there, and evidently means it. */
@@ -36,15 +35,16 @@ final class LaterCall {
     private final JsonNode given;
     private final JsonNode defaults;
 
-    LaterCall(String field, @Nullable Object argument, String protocol) {
+    /** Describes a call, given the fields of a scenario that sets only its protocol. */
+    public LaterCall(String field, @Nullable Object argument, JsonNode usual) {
         this.field = field;
         stated = argument instanceof Record value ? UnsetFields.statedBy(value) : List.of();
         given = ShortFields.readable(JsonTrees.emptyObject()
                 .set(field, argument == null ? null : LockstepMapper.json().toTree(argument)));
-        defaults = ShortFields.readable(UserSettings.defaults(protocol));
+        defaults = ShortFields.readable(usual);
     }
 
-    Effect effectOn(List<String> path) {
+    public Effect effectOn(List<String> path) {
         if (path.size() == 1
                 || !given.path(field).isObject()
                 || !JsonTrees.at(given, path).equals(JsonTrees.at(defaults, path))) {

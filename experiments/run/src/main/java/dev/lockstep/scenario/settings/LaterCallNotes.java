@@ -2,7 +2,7 @@ package dev.lockstep.scenario.settings;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.LockstepMapper;
-import dev.lockstep.scenario.Scenario;
+import dev.lockstep.data.UnsetFields;
 import dev.lockstep.scenario.syntax.JsonTrees;
 import dev.lockstep.scenario.syntax.ShortFields;
 import java.util.ArrayList;
@@ -29,17 +29,17 @@ public record LaterCallNotes(List<Note> notes) {
         }
     }
 
-    public static LaterCallNotes of(Scenario scenario) {
-        return scenario.unset().origin(LaterCallNotes.class).orElse(NONE);
+    public static LaterCallNotes of(UnsetFields unset) {
+        return unset.attached(LaterCallNotes.class).orElse(NONE);
     }
 
-    LaterCallNotes without(Predicate<List<String>> isSetAgain) {
+    public LaterCallNotes without(Predicate<List<String>> isSetAgain) {
         return new LaterCallNotes(
                 notes.stream().filter(note -> !isSetAgain.test(note.path)).toList());
     }
 
     /** Adds a note for each path, which says whether a scenario has kept the assignment to it. */
-    LaterCallNotes plus(Map<List<String>, Boolean> keptByPath, Scenario scenario) {
+    public LaterCallNotes plus(Map<List<String>, Boolean> keptByPath, Record scenario) {
         if (keptByPath.isEmpty()) {
             return this;
         }
@@ -51,7 +51,7 @@ public record LaterCallNotes(List<Note> notes) {
     }
 
     /** Returns the notes that are still true of a scenario. */
-    public List<String> textsFor(Scenario scenario) {
+    public List<String> textsFor(Record scenario) {
         if (notes.isEmpty()) {
             return List.of();
         }
@@ -62,7 +62,7 @@ public record LaterCallNotes(List<Note> notes) {
                 .toList();
     }
 
-    private static JsonNode fieldsOf(Scenario scenario) {
+    private static JsonNode fieldsOf(Record scenario) {
         return ShortFields.readable(LockstepMapper.json().toTree(scenario));
     }
 }

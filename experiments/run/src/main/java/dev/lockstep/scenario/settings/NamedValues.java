@@ -3,8 +3,8 @@ package dev.lockstep.scenario.settings;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.InvalidInputException;
-import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.scenario.syntax.FieldAssignment;
+import dev.lockstep.scenario.syntax.FieldPaths;
 import dev.lockstep.scenario.syntax.JsonTrees;
 import java.util.List;
 import java.util.Optional;
@@ -50,7 +50,7 @@ public final class NamedValues {
 
     private Optional<JsonNode> valueIn(ObjectNode fields, List<String> path) {
         try {
-            return Optional.of(JsonTrees.at(writeOut.apply(fields.put(ScenarioTree.PROTOCOL, protocol)), path))
+            return Optional.of(JsonTrees.at(writeOut.apply(fields.put(FieldPaths.PROTOCOL, protocol)), path))
                     .filter(JsonNode::isObject);
         } catch (InvalidInputException reportedLater) {
             return Optional.empty();

@@ -1,22 +1,17 @@
 package dev.lockstep.scenario.settings;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.LockstepMapper;
-import dev.lockstep.data.UnsetFields;
-import dev.lockstep.node.RecordClass;
 import dev.lockstep.protocol.ExtraOptions;
 import dev.lockstep.protocol.Protocol;
-import dev.lockstep.scenario.ScenarioTree;
-import dev.lockstep.scenario.defaults.SettingOrigin;
 import dev.lockstep.scenario.syntax.ExtraReads;
-import java.lang.reflect.RecordComponent;
+import dev.lockstep.scenario.syntax.FieldPaths;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * options. Any other value, such as a list or a distribution, is one option.
  */
 final class OptionFields {
-    private static final String EXTRA = ScenarioTree.OPTIONS + ".extra";
+    private static final String EXTRA = FieldPaths.OPTIONS + ".extra";
 
     /** The protocol, if its options may have extra parameters. */
     private @Nullable Protocol<?> withExtras;
@@ -37,7 +32,7 @@ final class OptionFields {
     OptionFields(@Nullable Protocol<?> protocol) {
         if (protocol != null) {
             Record options = protocol.defaultOptions();
-            add(ScenarioTree.OPTIONS, options.getClass(), LockstepMapper.json().toTree(options));
+            add(FieldPaths.OPTIONS, options.getClass(), LockstepMapper.json().toTree(options));
             if (options instanceof ExtraOptions) {
                 withExtras = protocol;
                 defaults.remove(EXTRA);
@@ -48,37 +43,27 @@ final class OptionFields {
 
     private void add(String path, Class<?> type, JsonNode value) {
         defaults.put(path, value);
-        if (!type.isRecord() || !value.isObject()) {
-            return;
-        }
-        Map<String, Class<?>> parts = new LinkedHashMap<>();
-        for (RecordComponent component : RecordClass.of(type).components()) {
-            if (!UnsetFields.isTracker(component)) {
-                parts.put(component.getName(), component.getType());
-            }
-        }
-        if (value.properties().stream().allMatch(field -> parts.containsKey(field.getKey()))) {
+        if (ChangedParts.isSection(type, value)) {
             sections.add(path);
-            parts.forEach((name, part) -> add(path + "." + name, part, value.path(name)));
+            ChangedParts.partsOf(type).forEach((name, part) -> add(path + "." + name, part, value.path(name)));
         }
     }
 
     /** Returns whether there is such an option. The parts of an option that has no default are not known, and count as present. */
     boolean has(String path) {
-        if (withExtras != null && SettingOrigin.isWithin(path, EXTRA)) {
+        if (withExtras != null && FieldPaths.isWithin(path, EXTRA)) {
             return path.equals(EXTRA) || ExtraReads.of(withExtras).reads(path.substring(EXTRA.length() + 1));
         }
         return defaults.containsKey(path)
                 || defaults.entrySet().stream()
                         .anyMatch(option -> (option.getValue().isMissingNode()
                                         || option.getValue().isNull())
-                                && SettingOrigin.isWithin(path, option.getKey()));
+                                && FieldPaths.isWithin(path, option.getKey()));
     }
 
     /** Returns whether a path is that of an option, or leads into the value of one. */
     boolean covers(String path) {
-        return has(path)
-                || paths().anyMatch(option -> !sections.contains(option) && SettingOrigin.isWithin(path, option));
+        return has(path) || paths().anyMatch(option -> !sections.contains(option) && FieldPaths.isWithin(path, option));
     }
 
     /** Returns the paths of all options and sections. */
@@ -90,25 +75,21 @@ final class OptionFields {
         return other.defaults.keySet().stream().allMatch(this::has);
     }
 
-    boolean isDefault(String path, JsonNode value) {
-        return defaults.getOrDefault(path, MissingNode.getInstance()).equals(value);
-    }
-
-    /** Removes the options of a scenario or an override that match by path and value, and the sections that are then empty. */
-    void removeIf(JsonNode owner, BiPredicate<String, JsonNode> matches) {
-        if (owner.get(ScenarioTree.OPTIONS) instanceof ObjectNode options) {
-            removeBelow(ScenarioTree.OPTIONS, options, matches);
+    /** Removes the options of a scenario or an override whose paths match, and the sections that are then empty. */
+    void removeIf(JsonNode owner, Predicate<String> matches) {
+        if (owner.get(FieldPaths.OPTIONS) instanceof ObjectNode options) {
+            removeBelow(FieldPaths.OPTIONS, options, matches);
         }
     }
 
-    private void removeBelow(String section, ObjectNode fields, BiPredicate<String, JsonNode> matches) {
+    private void removeBelow(String section, ObjectNode fields, Predicate<String> matches) {
         fields.properties().removeIf(field -> {
             String path = section + "." + field.getKey();
             if (sections.contains(path) && field.getValue() instanceof ObjectNode inner) {
                 removeBelow(path, inner, matches);
                 return inner.isEmpty();
             }
-            return matches.test(path, field.getValue());
+            return matches.test(path);
         });
     }
 }

@@ -1,9 +1,8 @@
 package dev.lockstep.scenario.settings;
 
-import static dev.lockstep.scenario.ScenarioTree.ADMINISTRATION;
-import static dev.lockstep.scenario.ScenarioTree.OPTIONS;
-import static dev.lockstep.scenario.ScenarioTree.PROTOCOL;
-import static dev.lockstep.scenario.ScenarioTree.RANDOM_ADMINISTRATION;
+import static dev.lockstep.scenario.syntax.FieldPaths.ADMINISTRATION;
+import static dev.lockstep.scenario.syntax.FieldPaths.OPTIONS;
+import static dev.lockstep.scenario.syntax.FieldPaths.RANDOM_ADMINISTRATION;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -13,12 +12,10 @@ import dev.lockstep.data.UnsetFields;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.scenario.Protocols;
-import dev.lockstep.scenario.Scenario;
-import dev.lockstep.scenario.ScenarioTree;
-import dev.lockstep.scenario.defaults.DefaultOrdering;
-import dev.lockstep.scenario.defaults.SettingOrigin;
 import dev.lockstep.scenario.syntax.AdministrationParser;
 import dev.lockstep.scenario.syntax.FieldAssignment;
+import dev.lockstep.scenario.syntax.FieldPaths;
+import dev.lockstep.scenario.syntax.JsonTrees;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -29,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Moves the settings of a scenario to another protocol. Two protocols are variants if one has all options of the other. A variant gets
- * the options and actions that the user has set; another protocol gets only the assigned ones. All that is removed is recorded in the
- * {@link SettingOrigin}, and becomes a note.
+ * the options and actions that the user has set; another protocol gets only the assigned ones. Each step modifies the fields, and
+ * returns the paths that it has removed.
  */
 @Internal
 public final class ProtocolChange {
@@ -51,107 +48,52 @@ public final class ProtocolChange {
         return Protocols.find(Protocols.all(), name).orElse(null);
     }
 
-    /** Returns an unvalidated scenario of a protocol that has only the options which it gets from another scenario. */
-    public static Scenario ofOptions(Scenario scenario, String protocol) {
-        return Scenario.builder(scenario.protocol())
-                .options(scenario.options())
-                .origin(SettingOrigin.of(scenario.unset()))
-                .set(PROTOCOL, protocol)
-                .unvalidated();
-    }
-
-    /** Returns the note that names the settings which a scenario lost when its protocol changed. */
-    public static Optional<String> note(Scenario scenario) {
-        return SettingOrigin.of(scenario.unset()).note(scenario.protocol());
-    }
-
-    /** Returns the assignments that produced a scenario, without the settings that its protocol did not get. */
-    public static List<String> applied(List<String> assignments, Scenario scenario) {
-        List<String> dropped = SettingOrigin.of(scenario.unset()).dropped();
-        if (dropped.isEmpty()) {
-            return assignments;
-        }
-        JsonNode fields = ScenarioTree.of(scenario).toJson();
-        List<String> applied = new ArrayList<>();
-        for (String assignment : assignments) {
-            String path = String.join(".", FieldAssignment.parse(assignment).path());
-            JsonNode rest = fields.at("/" + path.replace('.', '/'));
-            if (!SettingOrigin.overlaps(path, dropped)) {
-                applied.add(assignment);
-            } else if (!rest.isMissingNode()) {
-                applied.add(path + "=" + rest);
-            }
-        }
-        return applied;
-    }
-
-    /** Removes the options and the link ordering that the user has not set from a scenario whose fields are all written out. */
-    public static void removeDefaults(ObjectNode fields, SettingOrigin origin) {
-        Protocol<?> protocol = find(fields.path(PROTOCOL).asText());
-        DefaultOrdering.removeOrdering(fields, protocol, origin);
-        OptionFields options = new OptionFields(protocol);
-        options.removeIf(fields, (path, value) -> options.isDefault(path, value) && !origin.isSet(path));
-    }
-
     /** Returns whether both names are spellings of one protocol. */
     public boolean isNone() {
         return from != null && to != null && from.name().equals(to.name());
     }
 
-    boolean keepsAllOptions() {
-        return after.hasAllOf(before);
+    /** Returns whether the second protocol has all options of the first. */
+    public static boolean keepsAllOptions(String from, String to) {
+        return new OptionFields(find(to)).hasAllOf(new OptionFields(find(from)));
     }
 
     private boolean isVariant() {
-        return keepsAllOptions() || before.hasAllOf(after);
+        return after.hasAllOf(before) || before.hasAllOf(after);
     }
 
-    /**
-     * Removes what was meant only for the old protocol. Call it before applying further assignments.
-     *
-     * @param isWrittenOut whether the fields include the old protocol's defaults
-     */
-    public SettingOrigin begin(ObjectNode fields, SettingOrigin origin, boolean isWrittenOut) {
+    /** Removes what was meant only for the old protocol. Call it before applying further assignments. */
+    public List<String> begin(ObjectNode fields, List<String> assigned) {
         boolean isVariant = isVariant();
-        if (isWrittenOut) {
-            DefaultOrdering.removeOrdering(fields, from, origin);
-            OptionFields written = new OptionFields(from);
-            // a common default remains, so that an assignment can address a part of it
-            before.removeIf(
-                    fields,
-                    (path, value) -> written.isDefault(path, value)
-                            && !origin.isSet(path)
-                            && !(isVariant && after.isDefault(path, value)));
-        }
-        if (from == null) {
-            return drop(fields, origin, path -> !origin.isAssigned(path) && !accepts(to, after, path, fields));
-        }
-        return drop(fields, origin, path -> !isVariant && !origin.isAssigned(path));
+        return drop(
+                fields,
+                path -> !FieldPaths.overlaps(path, assigned)
+                        && (from == null ? !accepts(to, after, path, fields) : !isVariant));
     }
 
     /** Removes what only the old protocol has. What neither has remains, so that binding rejects it. */
-    public SettingOrigin finish(ObjectNode fields, SettingOrigin origin) {
+    public List<String> finish(ObjectNode fields) {
         Predicate<String> isLost = path -> accepts(from, before, path, fields) && !accepts(to, after, path, fields);
-        SettingOrigin result = drop(fields, origin, isLost);
+        List<String> removed = drop(fields, isLost);
         JsonNode overrides = fields.path("overrides");
         for (int i = 0; i < overrides.size(); i++) {
             for (String path : removeOptions(overrides.path(i), isLost)) {
-                result = result.drop("overrides." + i + "." + path);
+                removed.add("overrides." + i + "." + path);
             }
         }
-        return result;
+        return removed;
     }
 
     /** Removes the assigned options that only the old protocol has. */
-    public SettingOrigin dropAssigned(ObjectNode fields, SettingOrigin origin) {
-        return drop(fields, origin, path -> origin.isAssigned(path) && before.has(path) && !after.has(path));
+    public List<String> dropAssigned(ObjectNode fields, List<String> assigned) {
+        return drop(fields, path -> FieldPaths.overlaps(path, assigned) && before.has(path) && !after.has(path));
     }
 
     /**
      * Rejects an assigned option that no protocol of a study has, if the nearest name is one of another protocol. Binding reports the
      * other unknown options, but knows only the names of its own protocol.
      */
-    public static void rejectMisspelledOptions(String own, Collection<String> protocols, SettingOrigin origin) {
+    public static void rejectMisspelledOptions(String own, Collection<String> protocols, List<String> assigned) {
         if (find(own) == null || protocols.stream().allMatch(own::equals)) {
             return;
         }
@@ -159,8 +101,8 @@ public final class ProtocolChange {
                 .distinct()
                 .map(name -> new OptionFields(find(name)))
                 .toList();
-        for (String path : origin.assigned()) {
-            if (SettingOrigin.isWithin(path, OPTIONS) && all.stream().noneMatch(options -> options.covers(path))) {
+        for (String path : assigned) {
+            if (FieldPaths.isWithin(path, OPTIONS) && all.stream().noneMatch(options -> options.covers(path))) {
                 Optional<String> nearest = Suggestions.closest(
                                 path.substring(OPTIONS.length()),
                                 all.stream()
@@ -176,46 +118,26 @@ public final class ProtocolChange {
         }
     }
 
-    /** Returns whether a scenario runs without an option that one of these protocols has. */
-    public static boolean leavesTo(List<String> protocols, Scenario scenario, String path) {
-        return SettingOrigin.of(scenario.unset()).dropped().stream()
-                .filter(dropped -> SettingOrigin.overlaps(path, List.of(dropped)))
-                .anyMatch(dropped -> protocols.stream().anyMatch(name -> new OptionFields(find(name)).has(dropped)));
+    /** Returns whether a protocol has the option at a path. */
+    public static boolean hasOption(String protocol, String path) {
+        return new OptionFields(find(protocol)).has(path);
     }
 
-    /** Moves the preset and the former values of options to a variant, and removes them otherwise. */
-    public UnsetFields applyTo(UnsetFields unset) {
-        if (to == null || !isVariant()) {
-            return unset.withSource(null)
-                    .without(OPTIONS)
-                    .without(ADMINISTRATION)
-                    .without(RANDOM_ADMINISTRATION);
-        }
-        ObjectNode source = unset.source();
-        if (source != null) {
-            finish(source.put(PROTOCOL, to.name()), SettingOrigin.NONE);
-        }
-        return unset.withSource(source);
-    }
-
-    private SettingOrigin drop(ObjectNode fields, SettingOrigin origin, Predicate<String> isDropped) {
-        SettingOrigin result = origin;
-        for (String path : removeOptions(fields, isDropped)) {
-            result = result.drop(path);
-        }
+    private List<String> drop(ObjectNode fields, Predicate<String> isDropped) {
+        List<String> removed = removeOptions(fields, isDropped);
         for (String field : List.of(ADMINISTRATION, RANDOM_ADMINISTRATION)) {
             JsonNode actions = fields.path(field);
             if ((actions.isObject() || !actions.isEmpty()) && isDropped.test(field)) {
                 fields.remove(field);
-                result = result.drop(field);
+                removed.add(field);
             }
         }
-        return result;
+        return removed;
     }
 
     private List<String> removeOptions(JsonNode owner, Predicate<String> isDropped) {
         List<String> removed = new ArrayList<>();
-        before.removeIf(owner, (path, value) -> isDropped.test(path) && removed.add(path));
+        before.removeIf(owner, path -> isDropped.test(path) && removed.add(path));
         return removed;
     }
 
@@ -227,7 +149,9 @@ public final class ProtocolChange {
             if (path.startsWith(OPTIONS)) {
                 // two protocols may have an option of one name, which only one of them can derive
                 if (fields.at("/" + path.replace('.', '/')).asText().equals(UnsetFields.AUTO)) {
-                    ScenarioTree.options(protocol.defaultOptions(), List.of(path + "=" + UnsetFields.AUTO));
+                    ObjectNode alone = JsonTrees.emptyObject();
+                    FieldAssignment.of(path, UnsetFields.AUTO).applyTo(alone);
+                    JsonTrees.bindOptions(protocol.defaultOptions(), alone.path(OPTIONS));
                 }
                 return options.has(path);
             }

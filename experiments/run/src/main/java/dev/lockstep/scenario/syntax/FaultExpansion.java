@@ -33,7 +33,6 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.scenario.DefaultDuration;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.scenario.ScenarioTree;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,45 +74,9 @@ public final class FaultExpansion {
         this.behaviours = new Behaviours(scenario.deployment().behaviours());
     }
 
-    /**
-     * Binds the fields of a scenario over a base. An error in a fault names its position in the list as the user wrote
-     * it.
-     */
-    public static Scenario bindOver(Scenario base, ObjectNode fields) {
-        JsonNode written = fields.path(FAULTS);
-        if (!written.isArray() || written.isEmpty()) {
-            return LockstepMapper.json().bindOver(base, fields);
-        }
-        ObjectNode others = JsonTrees.emptyObject().setAll(fields);
-        others.remove(FAULTS);
-        Scenario scenario = LockstepMapper.json().bindOver(base, others);
-        FaultPlan faults = new FaultExpansion(scenario, false, true).entries(FAULTS, written);
-        return scenario.toBuilder().faults(faults).unvalidated();
-    }
-
-    /**
-     * Returns the tree with all defaults filled in. The fault list stays unexpanded, so that paths such as
-     * {@code faults.0.crash.every} still resolve.
-     *
-     * @throws InvalidInputException if the tree is not a valid scenario
-     */
-    public static ScenarioTree withDefaults(ScenarioTree tree) {
-        ObjectNode complete = (ObjectNode) ScenarioTree.of(tree.bind()).toJson();
-        JsonNode written = tree.toJson().path(FAULTS);
-        if (written.isArray() && !isPlain(written, complete.path(FAULTS))) {
-            complete.set(FAULTS, written);
-        }
-        LocationExpansion.restore(tree.toJson(), complete);
-        return ScenarioTree.of(complete);
-    }
-
-    private static boolean isPlain(JsonNode written, JsonNode expanded) {
-        try {
-            FaultPlan plain = LockstepMapper.json().bind(written, FaultPlan.class);
-            return LockstepMapper.json().toTree(plain).equals(expanded);
-        } catch (InvalidInputException needsExpansion) {
-            return false;
-        }
+    /** Returns the faults that a written list stands for. An error names the position in that list. */
+    public static FaultPlan expand(Scenario scenario, JsonNode written) {
+        return new FaultExpansion(scenario, false, true).entries(FAULTS, written);
     }
 
     private FaultPlan entries(String path, JsonNode list) {

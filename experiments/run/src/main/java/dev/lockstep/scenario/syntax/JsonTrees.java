@@ -24,6 +24,17 @@ public final class JsonTrees {
         }
     }
 
+    /** Binds the field {@code options} over a protocol's defaults. */
+    public static Record bindOptions(Record defaults, JsonNode options) {
+        if (options.isMissingNode() || options.isNull()) {
+            return defaults;
+        }
+        if (!options.isObject()) {
+            throw new InvalidInputException("options=" + options + " must be an object with the protocol's options");
+        }
+        return bindUnder(FieldPaths.OPTIONS, defaults, options);
+    }
+
     /** Returns the value at a path of field names and list indexes, or a missing node. */
     public static JsonNode at(JsonNode root, List<String> path) {
         return root.at("/" + String.join("/", path));

@@ -74,7 +74,7 @@ public final class LocationExpansion {
     }
 
     /** Copies the fields that name locations into an expanded tree, so that paths into them still resolve. */
-    static void restore(JsonNode written, ObjectNode expanded) {
+    public static void restore(JsonNode written, ObjectNode expanded) {
         for (String option : List.of(WITNESSES, PRIORITIES)) {
             if (hasLocations(written, option)) {
                 expanded.withObjectProperty(OPTIONS)

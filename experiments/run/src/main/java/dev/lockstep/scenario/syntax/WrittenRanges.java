@@ -1,7 +1,6 @@
 package dev.lockstep.scenario.syntax;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.lockstep.data.UnsetFields;
 import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.network.Topology;
 import dev.lockstep.node.Internal;
@@ -12,7 +11,6 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Warns of ranges that begin at a replica and end at a client, as they do if replicas are counted from 1.
@@ -25,16 +23,11 @@ public record WrittenRanges(List<String> texts) {
     private static final Pattern RANGE =
             Pattern.compile("(?:.+ of )?(\\d{1,9}) *(?:\\.\\.|-) *(\\d{1,9})( of group \\d+)?");
 
-    public static WrittenRanges of(@Nullable UnsetFields unset) {
-        WrittenRanges none = new WrittenRanges(List.of());
-        return unset == null ? none : unset.origin(WrittenRanges.class).orElse(none);
-    }
-
-    /** Returns a copy with the ranges in the faults and the regional placement of a file. */
-    public WrittenRanges plus(JsonNode file) {
-        List<String> all = new ArrayList<>(texts);
-        file.at("/network/topology/regions/placement").fieldNames().forEachRemaining(all::add);
-        collect(file.path("faults"), "", all);
+    /** Returns the ranges in the written faults and the regional placement of the written network. */
+    public static WrittenRanges in(JsonNode faults, JsonNode network) {
+        List<String> all = new ArrayList<>();
+        network.at("/topology/regions/placement").fieldNames().forEachRemaining(all::add);
+        collect(faults, "", all);
         return new WrittenRanges(
                 all.stream().filter(RANGE.asMatchPredicate()).distinct().toList());
     }

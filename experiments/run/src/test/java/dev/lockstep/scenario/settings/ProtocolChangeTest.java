@@ -3,6 +3,7 @@ package dev.lockstep.scenario.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lockstep.scenario.DroppedSettings;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
@@ -51,7 +52,7 @@ class ProtocolChangeTest {
         Scenario gossip = changed("{protocol: anti-entropy, options: {period: 100ms}}", "protocol=gossip");
 
         assertThat(gossip).isEqualTo(Scenario.fromYaml("{protocol: gossip, options: {period: 100ms}}"));
-        assertThat(ProtocolChange.note(gossip)).isEmpty();
+        assertThat(DroppedSettings.note(gossip)).isEmpty();
     }
 
     @Test
@@ -72,7 +73,7 @@ class ProtocolChangeTest {
         Scenario rumor = changed("protocol: raft", "options.retryTimeout=auto", "protocol=rumor");
 
         assertThat(rumor.options()).isEqualTo(Protocols.named("rumor").defaultOptions());
-        assertThat(ProtocolChange.note(rumor).orElseThrow()).endsWith("options.retryTimeout");
+        assertThat(DroppedSettings.note(rumor).orElseThrow()).endsWith("options.retryTimeout");
     }
 
     @Test
@@ -90,7 +91,7 @@ class ProtocolChangeTest {
 
     @Test
     void defaultsAreNotReportedAsDropped() {
-        assertThat(ProtocolChange.note(changed("protocol: raft", "protocol=pbft")))
+        assertThat(DroppedSettings.note(changed("protocol: raft", "protocol=pbft")))
                 .isEmpty();
     }
 
@@ -113,8 +114,8 @@ class ProtocolChangeTest {
         String[] assignments = {"options.heartbeatInterval=20ms", "protocol=pbft"};
         Scenario pbft = changed("protocol: raft", assignments);
 
-        assertThat(ProtocolChange.note(pbft).orElseThrow()).endsWith(": options.heartbeatInterval");
-        assertThat(ProtocolChange.applied(List.of(assignments), pbft)).containsExactly("protocol=pbft");
+        assertThat(DroppedSettings.note(pbft).orElseThrow()).endsWith(": options.heartbeatInterval");
+        assertThat(DroppedSettings.applied(List.of(assignments), pbft)).containsExactly("protocol=pbft");
     }
 
     @Test

@@ -91,7 +91,7 @@ class ShorthandTest {
     }
 
     @Test
-    void typedMethodsExpandAgainUnlessTheScenarioIsFrozen() {
+    void theBuilderExpandsAgainButTheEditorDoesNot() {
         String file = "{protocol: raft, " + REGIONS
                 + "nodes: %d, duration: %ds, options: {witnesses: ap-northeast-1}, faults: [" + REPEATED
                 + ", {rollingRestart: {at: 2s, downtime: 100ms, gap: 1s}}]}";
@@ -100,9 +100,12 @@ class ShorthandTest {
                 scenario.toBuilder().nodes(9).duration(Duration.ofSeconds(45)).build();
 
         assertThat(grown.apply(loaded)).isEqualTo(Scenario.fromYaml(file.formatted(9, 45)));
-        assertThat(loaded.frozen()).isEqualTo(loaded);
-        assertThat(grown.apply(loaded.frozen()).faults()).isEqualTo(loaded.faults());
-        assertThat(grown.apply(loaded.frozen()).options()).isEqualTo(loaded.options());
+        Scenario edited =
+                loaded.edit().nodes(9).duration(Duration.ofSeconds(45)).build();
+        assertThat(loaded.edit().build()).isEqualTo(loaded);
+        assertThat(edited.faults()).isEqualTo(loaded.faults());
+        assertThat(edited.options()).isEqualTo(loaded.options());
+        assertThat(ScenarioTree.asWritten(edited).bind()).isEqualTo(edited);
     }
 
     @Test
