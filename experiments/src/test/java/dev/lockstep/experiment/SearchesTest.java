@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.cli.CapturedOutput;
 import dev.lockstep.cli.Verbose;
-import dev.lockstep.results.Outcome;
 import dev.lockstep.results.Summary;
+import dev.lockstep.scenario.Conclusion;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.workload.Workloads;
 import java.io.ByteArrayOutputStream;
@@ -102,7 +102,7 @@ class SearchesTest {
         assertThat(result.toString())
                 .contains("a check failed only with rejected settings")
                 .containsPattern("\nA CHECK FAILED in \\d+ of \\d+ runs$");
-        assertThat(result.outcome().status()).isEqualTo(Outcome.Status.FAILED);
+        assertThat(result.outcome().status()).isEqualTo(Conclusion.FAILED);
         assertThat(result.settings()).isEmpty();
         assertThat(result.after()).isEqualTo(result.before());
         result.report(directory.resolve("tune.html"));
@@ -116,7 +116,7 @@ class SearchesTest {
         DiagnosisResult result = ECHO.vary("options.breakAfter", 60).diagnose();
 
         assertFailsWithCapsule(result);
-        assertThat(result.outcome().status()).isEqualTo(Outcome.Status.FAILED);
+        assertThat(result.outcome().status()).isEqualTo(Conclusion.FAILED);
         assertThat(result.evidence()).isNotEmpty();
     }
 
@@ -132,7 +132,7 @@ class SearchesTest {
                 .maximize(THROUGHPUT);
 
         assertThat(result.toString()).contains("progress failed");
-        assertThat(result.outcome().status()).isEqualTo(Outcome.Status.WAIVED);
+        assertThat(result.outcome().status()).isEqualTo(Conclusion.WAIVED);
     }
 
     @Test

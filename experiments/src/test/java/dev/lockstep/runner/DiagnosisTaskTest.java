@@ -3,8 +3,8 @@ package dev.lockstep.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.results.Outcome;
-import dev.lockstep.results.Outcome.Status;
 import dev.lockstep.results.Summary;
+import dev.lockstep.scenario.Conclusion;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.views.OutcomeText;
@@ -26,7 +26,7 @@ class DiagnosisTaskTest {
     void confirmedShortRunsAreReportedWithTheirLength() {
         Outcome outcome = run(task(ECHO));
 
-        assertThat(outcome.status()).isEqualTo(Status.PASSED);
+        assertThat(outcome.status()).isEqualTo(Conclusion.PASSED);
         assertThat(text(outcome)).contains("limit: ", "short runs of 2", "runs of 1m gave the evidence");
     }
 
@@ -43,7 +43,7 @@ class DiagnosisTaskTest {
     void aRemedyThatFailsOnlyAtTheFullLengthFailsWithItsCapsule() {
         Outcome outcome = run(task(ECHO.with(List.of("options.breakAfter=70000"))));
 
-        assertThat(outcome.status()).isEqualTo(Status.FAILED);
+        assertThat(outcome.status()).isEqualTo(Conclusion.FAILED);
         assertThat(outcome.log().saved())
                 .isNotEmpty()
                 .allMatch(saved -> saved.run().cell().index() > 0);

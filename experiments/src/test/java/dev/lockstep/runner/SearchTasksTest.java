@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.results.Outcome;
-import dev.lockstep.results.Outcome.Status;
 import dev.lockstep.results.Summary;
+import dev.lockstep.scenario.Conclusion;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.sweep.Seeds;
@@ -39,7 +39,7 @@ class SearchTasksTest {
     void anUndecidedCheckOfARejectedSettingFailsNothingButIsCounted() {
         Outcome outcome = tune(SOUND, "options.bug=NONE,UNDECIDED", List.of(), tuner -> {});
 
-        assertThat(outcome.status()).isEqualTo(Status.PASSED);
+        assertThat(outcome.status()).isEqualTo(Conclusion.PASSED);
         assertThat(text(outcome)).contains("all checks held in all runs that count", "2 runs that the search rejected");
     }
 
@@ -49,7 +49,7 @@ class SearchTasksTest {
                 new DiagnosisTask(UNDECIDED.bind(), Seeds.range(1, 2), null, 1), new JavaEntryPoint("diagnose"));
         Outcome tuned = tune(UNDECIDED, "options.bug=NONE,UNDECIDED", List.of(), tuner -> {});
 
-        assertThat(List.of(diagnosed, tuned)).allMatch(outcome -> outcome.status() == Status.UNDECIDED);
+        assertThat(List.of(diagnosed, tuned)).allMatch(outcome -> outcome.status() == Conclusion.UNDECIDED);
         assertThat(diagnosed.log().undecidedProbes())
                 .as("remedies that did not help")
                 .isPositive();
@@ -64,7 +64,7 @@ class SearchTasksTest {
         Outcome outcome = tune(SOUND, OUTSTANDING + "=1,4", List.of(), tuner -> tuner.tryingFirst(faster));
 
         assertThat(json(outcome).get("setting").toString()).contains("options.bug=UNDECIDED");
-        assertThat(outcome.status()).isEqualTo(Status.UNDECIDED);
+        assertThat(outcome.status()).isEqualTo(Conclusion.UNDECIDED);
     }
 
     @Test
@@ -86,7 +86,7 @@ class SearchTasksTest {
     void aThresholdThatNothingMeetsFailsAndSaysHowToRepeatItsWorstRun() {
         Outcome outcome = tune(SOUND, OUTSTANDING + "=1,4", List.of("latency.p50<1ms"), tuner -> {});
 
-        assertThat(outcome.status()).isEqualTo(Status.FAILED);
+        assertThat(outcome.status()).isEqualTo(Conclusion.FAILED);
         assertThat(text(outcome)).contains("no setting was found that meets latency.p50<1ms", "\nrepeat ");
     }
 
@@ -94,7 +94,7 @@ class SearchTasksTest {
     void aStoppedSearchStillHasItsJsonAndPage() {
         Outcome outcome = tune(SOUND, OUTSTANDING + "=1,4", List.of(), Tuner::stop);
 
-        assertThat(outcome.status()).isEqualTo(Status.INTERRUPTED);
+        assertThat(outcome.status()).isEqualTo(Conclusion.INTERRUPTED);
         assertThat(json(outcome).get("status").textValue()).isEqualTo("INTERRUPTED");
         assertThat(OutcomePage.of(outcome, "").toString()).contains("the search was interrupted");
     }

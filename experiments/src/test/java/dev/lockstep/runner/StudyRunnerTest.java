@@ -8,9 +8,9 @@ import dev.lockstep.report.ExperimentReport;
 import dev.lockstep.report.RunDetails;
 import dev.lockstep.report.RunSummary;
 import dev.lockstep.results.Outcome;
-import dev.lockstep.results.Outcome.Status;
 import dev.lockstep.runlog.RunLog;
 import dev.lockstep.saturation.SaturationPlan;
+import dev.lockstep.scenario.Conclusion;
 import dev.lockstep.scenario.MetricSelection;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
@@ -49,15 +49,15 @@ class StudyRunnerTest {
     void noRunIsNoPass() {
         assertThat(ExperimentReport.outcome(SOUND.bind(), null, new RunLog(List.of()))
                         .status())
-                .isEqualTo(Status.WAIVED);
+                .isEqualTo(Conclusion.WAIVED);
     }
 
     @Test
     void aThresholdThatWasNeverEvaluatedIsNoPass() {
         RunSummary run = new RunSummary(SOUND.bind(), Runner.run(SOUND.bind(), 1), RunDetails.NONE);
 
-        assertThat(run.alone(Thresholds.none()).status()).isEqualTo(Status.PASSED);
-        assertThat(run.alone(crossed()).status()).isEqualTo(Status.UNDECIDED);
+        assertThat(run.alone(Thresholds.none()).status()).isEqualTo(Conclusion.PASSED);
+        assertThat(run.alone(crossed()).status()).isEqualTo(Conclusion.UNDECIDED);
     }
 
     @Test
@@ -85,7 +85,7 @@ class StudyRunnerTest {
 
         Outcome outcome = StudyRunner.run(task, new JavaEntryPoint("sweep"));
 
-        assertThat(outcome.status()).isEqualTo(Status.FAILED);
+        assertThat(outcome.status()).isEqualTo(Conclusion.FAILED);
         assertThat(OutcomeText.explanation(outcome))
                 .contains("options.bug=REPLICA, seed 1: violation", "CROSSED", "no capsule: file=", "cannot repeat");
     }

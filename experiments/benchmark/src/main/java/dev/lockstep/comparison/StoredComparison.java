@@ -8,16 +8,19 @@ import dev.lockstep.metric.MetricValues;
 import dev.lockstep.metric.StoredMetric;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Metric;
+import dev.lockstep.scenario.Cause;
+import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
+import dev.lockstep.scenario.Judge;
+import dev.lockstep.scenario.Verdict;
 import dev.lockstep.scenario.defaults.DefaultRate;
-import dev.lockstep.scenario.results.OpenRuns;
 import dev.lockstep.store.ScenarioIdentity;
 import dev.lockstep.sweep.Axis;
 import dev.lockstep.sweep.FitSweep;
 import dev.lockstep.sweep.Measured;
-import dev.lockstep.sweep.StoredNotes;
 import dev.lockstep.sweep.StoredRun;
 import dev.lockstep.sweep.StoredSweep;
+import dev.lockstep.sweep.SweepVerdicts;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -52,7 +55,7 @@ public final class StoredComparison {
     private int runs;
     private int undecided;
     private long unchecked;
-    private boolean hasOpenRuns;
+    private long openRuns;
     private boolean isComplete = true;
     private final List<StoredRun> failedRuns = new ArrayList<>();
 
@@ -78,10 +81,8 @@ public final class StoredComparison {
         notes.addAll(StoredDifferences.of(first, other, axes));
         noteExcluded(first, inFirst.size());
         noteExcluded(other, inOther.size());
-        noteUndecided(firstFolder, inFirst.values(), first::scenario);
-        noteUndecided(otherFolder, inOther.values(), other::scenario);
-        countUnchecked(firstFolder, first.stored(), inFirst.values());
-        countUnchecked(otherFolder, other.stored(), inOther.values());
+        count(firstFolder, inFirst.values(), SweepVerdicts.read(firstFolder, first.stored(), first::scenario));
+        count(otherFolder, inOther.values(), SweepVerdicts.read(otherFolder, other.stored(), other::scenario));
         noteFailed(firstFolder, inFirst.values());
         noteFailed(otherFolder, inOther.values());
         FitSweep.storedIn(firstFolder).ifPresent(this::noteFits);
@@ -154,10 +155,12 @@ public final class StoredComparison {
         return same == pairs;
     }
 
-    /** Returns whether the scenario of an undecided run requires a verdict. */
+    /** Returns the verdict of the runs of both sweeps. */
     @Internal
-    public boolean hasOpenRuns() {
-        return hasOpenRuns;
+    public Verdict verdict() {
+        return !failedRuns.isEmpty() && failedRuns.stream().allMatch(StoredRun::isErrorOfCheck)
+                ? Judge.weigh(List.of(new Cause.CheckThrew()), true)
+                : Judge.ofRuns(checks(), openRuns);
     }
 
     /** Returns the number of runs in both sweeps that have an undecided check and no failed check. */
@@ -243,17 +246,8 @@ public final class StoredComparison {
         StoredSweep sweep = StoredSweep.read(folder);
         List<StoredRun> runs = sweep.readRuns(folder);
         noteIncomplete(folder, sweep, runs.size());
-        noteUndecided(folder, runs, run -> sweep.scenario());
-        countUnchecked(folder, runs, runs);
+        count(folder, runs, SweepVerdicts.read(folder, runs, _ -> sweep.scenario()));
         noteFailed(folder, runs);
-    }
-
-    /** A run that examined nothing despite an enabled check already counts as undecided. */
-    private void countUnchecked(Path folder, List<StoredRun> all, Collection<StoredRun> counted) {
-        unchecked += counted.stream()
-                .filter(StoredNotes.unchecked(folder, all)::contains)
-                .filter(run -> run.held() && run.undecided().isEmpty())
-                .count();
     }
 
     private void noteFailed(Path folder, Collection<StoredRun> runs) {
@@ -266,19 +260,23 @@ public final class StoredComparison {
         }
     }
 
-    private void noteUndecided(Path folder, Collection<StoredRun> runs, Function<StoredRun, JsonNode> scenario) {
-        List<StoredRun> open =
-                runs.stream().filter(run -> !run.undecided().isEmpty()).toList();
+    private void count(Path folder, Collection<StoredRun> runs, Function<StoredRun, Verdict> verdictOf) {
+        List<Verdict> verdicts = runs.stream().map(verdictOf).toList();
+        List<Verdict> open =
+                verdicts.stream().filter(Verdict::countsAsUndecided).toList();
         if (!open.isEmpty()) {
             String checks = open.stream()
-                    .flatMap(run -> run.undecided().stream())
+                    .flatMap(verdict -> SweepVerdicts.names(verdict).stream())
                     .distinct()
                     .collect(Collectors.joining(", "));
             notes.add("UNDECIDED: " + checks + " in " + NumberFormats.countedOf(open.size(), runs.size(), "run")
                     + " of " + folder);
         }
         undecided += open.size();
-        hasOpenRuns |= open.stream().anyMatch(run -> OpenRuns.includes(scenario.apply(run), run.undecided()));
+        openRuns += open.stream().filter(Verdict::isOpen).count();
+        unchecked += verdicts.stream()
+                .filter(verdict -> verdict.status() == CheckStatus.NOT_RUN && !verdict.isOpen())
+                .count();
     }
 
     /** Returns the axes that vary in either sweep, restricted to the values that both sweeps have. */

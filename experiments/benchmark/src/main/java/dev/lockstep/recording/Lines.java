@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.ImmutableSortedMap;
-import dev.lockstep.check.Undecided;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.WindowMetrics;
@@ -17,6 +16,7 @@ import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.Verdict;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.store.LockstepVersion;
 import dev.lockstep.sweep.Cell;
@@ -70,7 +70,7 @@ final class Lines {
                 result.wallSeconds(),
                 result.cpuSeconds(),
                 Recorder.text(Instant.now()),
-                withVerdict(stored(result, scenario, listsRevisions), result.status(), result.undecided()),
+                withVerdict(stored(result, scenario, listsRevisions), result.verdict()),
                 WholeResult.of(result));
     }
 
@@ -99,8 +99,7 @@ final class Lines {
                 result.seconds(),
                 null,
                 Recorder.text(Instant.now()),
-                withVerdict(
-                        stored(result.asRunResult(), scenario, listsRevisions), result.status(), result.undecided()),
+                withVerdict(stored(result.asRunResult(), scenario, listsRevisions), result.verdict()),
                 JsonNodeFactory.instance.pojoNode(result));
     }
 
@@ -111,13 +110,12 @@ final class Lines {
     }
 
     /** Marks a run that neither passed nor failed, so that queries need not parse its result. */
-    private static Map<String, Double> withVerdict(
-            Map<String, Double> metrics, CheckStatus status, List<Undecided> undecided) {
-        if (status == CheckStatus.NOT_RUN) {
+    private static Map<String, Double> withVerdict(Map<String, Double> metrics, Verdict verdict) {
+        if (verdict.status() == CheckStatus.NOT_RUN) {
             metrics.put(RunLine.UNCHECKED, 1.0);
         }
-        if (!undecided.isEmpty()) {
-            metrics.put(RunLine.UNDECIDED_CHECKS, (double) undecided.size());
+        if (verdict.status() == CheckStatus.UNDECIDED) {
+            metrics.put(RunLine.UNDECIDED_CHECKS, (double) verdict.causes().size());
         }
         return metrics;
     }

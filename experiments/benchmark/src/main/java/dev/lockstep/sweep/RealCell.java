@@ -44,7 +44,7 @@ public record RealCell(Cell cell, List<Comparison> runs, List<String> notes) {
 
     /** Returns whether a check failed, on real threads or in virtual time. */
     public boolean hasFailed() {
-        return runs.stream().anyMatch(run -> CheckStatus.of(run.checks()) == CheckStatus.FAILED);
+        return runs.stream().anyMatch(run -> run.verdict().status() == CheckStatus.FAILED);
     }
 
     /** Returns whether other processes interfered with a run. */

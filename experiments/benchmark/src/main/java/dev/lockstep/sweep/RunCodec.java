@@ -7,12 +7,14 @@ import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.measure.LatencyOverTime;
 import dev.lockstep.protocol.AdministrativeAction;
+import dev.lockstep.scenario.Expectations;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.store.LockstepVersion;
 import dev.lockstep.store.migration.MissingCollections;
+import dev.lockstep.store.migration.StoredVerdicts;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -132,6 +134,7 @@ final class RunCodec {
     private SweepRun run(int index, JsonNode object, ObjectNode result, @Nullable Capsule capsule, int worker) {
         Cell cell = plan.cellOf(index);
         MissingCollections.addTo(result, RunResult.class);
+        StoredVerdicts.typeResult(result, Expectations.of(cell.scenario().checks()));
         Class<?> actions = Protocols.named(cell.scenario().protocol()).actions();
         RunResult ended = LockstepMapper.json().bind(result, RunResult.class, AdministrativeAction.class, actions);
         if (ended.seed() != plan.seedOf(index) || !isSameScenario(index, ended, object)) {

@@ -5,7 +5,6 @@ import dev.lockstep.metric.WindowMetrics;
 import dev.lockstep.protocol.HealTimer;
 import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.scenario.RunResult;
-import dev.lockstep.scenario.results.OpenRuns;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -97,7 +96,7 @@ final class RunsCsvRow {
         row.put("fingerprint", result.fingerprint());
         row.put("stopped", result.stopped());
         row.put("violation", result.held() ? null : result.violations().get(0).invariant());
-        List<String> undecided = OpenRuns.undecidedNames(cell.scenario(), result);
+        List<String> undecided = SweepVerdicts.names(result.verdict());
         row.put(UNDECIDED, undecided.isEmpty() ? null : String.join(" ", undecided));
         row.put(LOWER_BOUNDS, String.join(" ", lowerBounds));
         row.put(INTERVAL_RISKS, IntervalRisks.of(cell.scenario(), result).text());

@@ -2,12 +2,10 @@ package dev.lockstep.sweep;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.google.common.collect.Iterators;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.RecordClass;
-import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.notes.NoteCounts;
 import dev.lockstep.scenario.notes.RunNotes;
 import java.io.BufferedReader;
@@ -18,11 +16,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Consumer;
 
 /** Reads what only {@code runs.jsonl} records of stored runs: their notes, and whether they were checked. */
@@ -44,23 +39,7 @@ public final class StoredNotes {
         return noteCounts;
     }
 
-    /** Returns those of the runs of a directory, given in their stored order, in which no check examined anything. */
-    public static Set<StoredRun> unchecked(Path directory, List<StoredRun> runs) {
-        Set<StoredRun> unchecked = new HashSet<>();
-        Iterator<StoredRun> remaining = runs.iterator();
-        forEachRow(directory, row -> {
-            StoredRun run = Iterators.getNext(remaining, null);
-            JsonNode checks = row.at("/result/checks");
-            if (run != null
-                    && checks.isArray()
-                    && checks.findValuesAsText("status").stream().allMatch(CheckStatus.NOT_RUN.name()::equals)) {
-                unchecked.add(run);
-            }
-        });
-        return unchecked;
-    }
-
-    private static void forEachRow(Path directory, Consumer<JsonNode> action) {
+    static void forEachRow(Path directory, Consumer<JsonNode> action) {
         Path file = directory.resolve(SweepFolder.RUNS_JSONL);
         if (!Files.isRegularFile(file)) {
             return;

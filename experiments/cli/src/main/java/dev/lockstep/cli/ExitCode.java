@@ -2,8 +2,9 @@ package dev.lockstep.cli;
 
 import dev.lockstep.node.Internal;
 import dev.lockstep.results.Outcome;
-import dev.lockstep.scenario.Violation;
-import java.util.List;
+import dev.lockstep.scenario.Conclusion;
+import dev.lockstep.scenario.Judge;
+import dev.lockstep.scenario.Verdict;
 
 /** The exit codes of the process. */
 @Internal
@@ -35,26 +36,14 @@ public final class ExitCode {
     /** Returns the code of a study, and records its verdict. */
     public static int of(Outcome outcome, CommandSession session) {
         session.conclude(outcome);
-        return switch (outcome.status()) {
-            case PASSED, WAIVED -> HELD;
-            case UNDECIDED -> UNDECIDED;
-            case FAILED -> FAILED;
-            case NO_VERDICT -> noVerdict(outcome.whyNoVerdict(), session);
-            case INTERRUPTED -> INTERRUPTED;
-        };
+        return of(outcome.verdict(), session);
     }
 
-    /** Returns the code of a command whose runs have these violations, and explains it if they say nothing about the system. */
-    public static int ofFailure(List<Violation> violations, CommandSession session) {
-        return ofFailure(
-                violations.size(),
-                violations.stream().filter(Violation::isErrorOfCheck).count(),
-                session);
-    }
-
-    /** Returns the same for a number of failures, of which some are exceptions in checks. */
-    public static int ofFailure(long failed, long thrown, CommandSession session) {
-        return thrown > 0 && thrown == failed ? noVerdict(Outcome.CHECK_THREW, session) : FAILED;
+    /** Returns the code of a verdict, and explains it if it says nothing about the system. */
+    public static int of(Verdict verdict, CommandSession session) {
+        return verdict.conclusion() == Conclusion.NO_VERDICT
+                ? noVerdict(Judge.whyNoVerdict(verdict), session)
+                : verdict.conclusion().exitCode();
     }
 
     /** Reports why a command has no verdict, and returns its code. */

@@ -7,6 +7,7 @@ import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.node.Internal;
 import dev.lockstep.results.Outcome;
+import dev.lockstep.scenario.Judge;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.progress.ConsoleProgress;
 import dev.lockstep.shrink.LastingReplay;
@@ -88,12 +89,12 @@ public final class ShrinkSession {
             }
             return session.isInterrupted()
                     ? ExitCode.INTERRUPTED
-                    : ExitCode.ofFailure(List.of(shrunk.capsule().violation()), session);
+                    : ExitCode.of(Judge.ofViolations(List.of(shrunk.capsule().violation())), session);
         } catch (NotReproducedException e) {
             session.messages().println("nothing to shrink: " + e.getMessage());
             capsule.jdkDifference().ifPresent(session.messages()::println);
             if (e.isAnotherFailure()) {
-                return ExitCode.ofFailure(e.violations(), session);
+                return ExitCode.of(Judge.ofViolations(e.violations()), session);
             }
             return isUndecided ? ExitCode.UNDECIDED : ExitCode.HELD;
         } catch (CancellationException e) {

@@ -6,7 +6,6 @@ import com.google.common.io.Resources;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Violation;
-import dev.lockstep.scenario.results.CheckText;
 import dev.lockstep.state.ContentText;
 import dev.lockstep.trace.Dispatch;
 import java.io.IOException;
@@ -136,7 +135,7 @@ final class SpaceTimeDiagram {
         if (violation == null) {
             RunResult result = recording.result();
             return (result.status() == CheckStatus.PASSED ? "<p class=\"good\">" : "<p>")
-                    + escaped(CheckText.verdict(result.checks())) + "</p>";
+                    + escaped(result.verdict().text()) + "</p>";
         }
         String text = recording
                 .conflict()

@@ -2,6 +2,7 @@ package dev.lockstep.history;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Splitter;
+import com.google.common.collect.Streams;
 import dev.lockstep.check.Undecided;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.NameOrder;
@@ -9,8 +10,12 @@ import dev.lockstep.measure.Availability;
 import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.recording.RunLine;
 import dev.lockstep.recording.RunOrigin;
+import dev.lockstep.scenario.Expectations;
+import dev.lockstep.scenario.Judge;
+import dev.lockstep.scenario.Verdict;
 import dev.lockstep.store.migration.OmittedFields;
 import dev.lockstep.store.migration.StoredRevision;
+import dev.lockstep.store.migration.StoredVerdicts;
 import dev.lockstep.sweep.RunFigures;
 import dev.lockstep.threshold.RunThreshold;
 import java.sql.ResultSet;
@@ -21,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -34,7 +40,10 @@ final class RunQueries {
             SELECT * FROM runs WHERE session = ? ORDER BY number LIMIT ?
         )
         SELECT r.*, (SELECT json_group_object(f.name, f.value) FROM figures f WHERE f.run = r.run) AS figures,
-            (SELECT w.result->'$.undecided' FROM results w WHERE w.run = r.run) AS undecided
+            (SELECT json_object('undecided', w.result->'$.undecided', 'checks', w.result->'$.checks',
+                        'faults', w.result->'$.faults', 'stopped', w.result->'$.stopped',
+                        'expectations', w.result->'$.expectations')
+                    FROM results w WHERE w.run = r.run) AS facts
         FROM wanted r ORDER BY number
         """;
 
@@ -189,7 +198,20 @@ final class RunQueries {
     }
 
     private static RunRow row(ResultSet row) throws SQLException {
-        String figures = row.getString("figures");
+        Map<String, Double> figures = figures(Objects.requireNonNullElse(row.getString("figures"), "{}"));
+        JsonNode facts = LockstepMapper.json().readTree(Objects.requireNonNullElse(row.getString("facts"), "{}"));
+        // results from older versions lack this field
+        List<Undecided> undecided = Streams.stream(facts.path("undecided"))
+                .map(check -> LockstepMapper.json().bind(check, Undecided.class))
+                .toList();
+        boolean hasFailed = !row.getBoolean("held");
+        // a list shows the status, which no expectation changes
+        Verdict verdict = StoredVerdicts.verdict(facts, Expectations.DEFAULT)
+                .orElseGet(() -> Judge.ofStored(
+                        Expectations.DEFAULT,
+                        hasFailed,
+                        undecided.stream().map(Undecided::check).toList(),
+                        !figures.containsKey(RunLine.UNCHECKED)));
         return new RunRow(
                 row.getString("run"),
                 row.getString("clock"),
@@ -204,19 +226,10 @@ final class RunQueries {
                 row.getDouble("wall_seconds"),
                 SessionQueries.number(row, "cpu_seconds"),
                 Times.of(row, row.findColumn("finished_at")),
-                figures(figures == null ? "{}" : figures),
-                undecided(row.getString("undecided")));
-    }
-
-    /** Parses the undecided checks of a result. Results from older versions lack this field. */
-    private static List<Undecided> undecided(@Nullable String json) {
-        List<Undecided> checks = new ArrayList<>();
-        if (json != null) {
-            LockstepMapper.json()
-                    .readTree(json)
-                    .forEach(check -> checks.add(LockstepMapper.json().bind(check, Undecided.class)));
-        }
-        return checks;
+                figures,
+                undecided,
+                verdict.status(),
+                verdict.subjects());
     }
 
     private static Map<String, Double> figures(String json) {

@@ -18,11 +18,13 @@ import dev.lockstep.protocol.AdministrativeAction;
 import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.recording.HistoryFiles;
 import dev.lockstep.report.RunPage;
+import dev.lockstep.scenario.Expectations;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.store.migration.MissingCollections;
+import dev.lockstep.store.migration.StoredVerdicts;
 import dev.lockstep.study.real.RealPage;
 import dev.lockstep.threshold.Thresholds;
 import java.time.Duration;
@@ -137,6 +139,7 @@ final class HistoryView {
     private static <R extends Record> R bind(JsonNode result, Class<R> type, Scenario scenario) {
         ObjectNode whole = result.deepCopy();
         MissingCollections.addTo(whole, type);
+        StoredVerdicts.typeResult(whole, Expectations.of(scenario.checks()));
         Class<?> actions = Protocols.named(scenario.protocol()).actions();
         return LockstepMapper.json().bind(whole, type, AdministrativeAction.class, actions);
     }

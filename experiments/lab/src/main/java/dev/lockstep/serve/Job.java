@@ -14,13 +14,14 @@ import dev.lockstep.report.RunSummary;
 import dev.lockstep.results.Outcome;
 import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckStatus;
+import dev.lockstep.scenario.Conclusion;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.RunFailedException;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.scenario.results.CheckText;
+import dev.lockstep.scenario.Verdict;
 import dev.lockstep.sweep.Redaction;
 import dev.lockstep.threshold.Breach;
 import dev.lockstep.threshold.ThresholdAlert;
@@ -40,10 +41,9 @@ import org.jspecify.annotations.Nullable;
 /** A run started from the web UI. One worker thread executes it while request threads read its state. */
 final class Job implements ProgressListener {
 
-    private static final int INTERRUPTED = 130;
     private static final int BAD_INPUT = 2;
     private static final int DEFECT = 3;
-    private static final int UNDECIDED = 4;
+
     private static final int LISTED_BREACHES = 10;
 
     private final String id;
@@ -63,7 +63,7 @@ final class Job implements ProgressListener {
     private double progress;
     private long events;
     private List<String> messages = List.of();
-    private List<CheckResult> checks = List.of();
+    private @Nullable Checked checked;
     private List<String> crossed = List.of();
     private LiveMetrics.@Nullable Interval total;
     private volatile @Nullable RunResult partial;
@@ -93,7 +93,7 @@ final class Job implements ProgressListener {
      * @param messages the failed and undecided checks, or the reason there is no result
      * @param alerts the thresholds that were crossed
      * @param windowAlerts the alerts that windowed thresholds have raised so far
-     * @param status the overall verdict of the checks, or null until there is a result
+     * @param status the status of the run's verdict, or null until there is a result
      * @param verdict the verdict as text
      * @param checks the outcome of each check
      * @param hasLoad whether the scenario has clients
@@ -123,14 +123,17 @@ final class Job implements ProgressListener {
 
     record WindowAlert(String text, boolean crossed) {}
 
+    private record Checked(Verdict verdict, List<CheckResult> checks) {}
+
     private record Ending(
-            State state, List<String> messages, List<CheckResult> checks, LiveMetrics.@Nullable Interval total) {
+            State state, List<String> messages, @Nullable Checked checked, LiveMetrics.@Nullable Interval total) {
 
         static Ending of(State state, RunResult result, List<String> notes) {
             List<String> findings = new ArrayList<>(notes);
             result.violations().forEach(violation -> findings.add(violation.text()));
             result.undecided().forEach(part -> findings.add(part.check() + " is " + part.text()));
-            return new Ending(state, findings, result.checks(), LiveMetrics.total(result));
+            return new Ending(
+                    state, findings, new Checked(result.verdict(), result.checks()), LiveMetrics.total(result));
         }
     }
 
@@ -164,10 +167,14 @@ final class Job implements ProgressListener {
                 ending = execute(recorder, alerts);
             } catch (RuntimeException | LinkageError | StackOverflowError | OutOfMemoryError e) {
                 boolean wasStopped = isStopped();
-                recorder.ended(wasStopped ? INTERRUPTED : FailedCode.outOfMemory(e) == null ? DEFECT : BAD_INPUT, null);
+                recorder.ended(
+                        wasStopped
+                                ? Conclusion.INTERRUPTED.exitCode()
+                                : FailedCode.outOfMemory(e) == null ? DEFECT : BAD_INPUT,
+                        null);
                 ending = wasStopped
-                        ? new Ending(State.STOPPED, List.of(), List.of(), null)
-                        : new Ending(State.FAILED, List.of(reason(e)), List.of(), null);
+                        ? new Ending(State.STOPPED, List.of(), null, null)
+                        : new Ending(State.FAILED, List.of(reason(e)), null, null);
             }
         }
         // A client that sees the final state requests the report, which needs the closed session.
@@ -188,7 +195,7 @@ final class Job implements ProgressListener {
         if (isStopped()) {
             // as in the shell, it stays out of the database, where it would count in means and trends
             partial = result;
-            recorder.ended(INTERRUPTED, null);
+            recorder.ended(Conclusion.INTERRUPTED.exitCode(), null);
             return Ending.of(State.STOPPED, result, List.of("stopped " + RunReport.partial(scenario, result)));
         }
         thresholds.add(result, windows, "seed " + seed);
@@ -196,13 +203,14 @@ final class Job implements ProgressListener {
         recorder.thresholds(thresholds.latest());
         Outcome outcome = new RunSummary(scenario, result, RunDetails.NONE).alone(thresholds);
         recorder.concluded(outcome.status().name(), outcome.findings());
-        boolean isGood = result.held() && thresholds.areKept();
-        if (isGood && outcome.status() == Outcome.Status.UNDECIDED) {
-            recorder.ended(UNDECIDED, result.fingerprint());
-            return Ending.of(State.UNDECIDED, result, List.of());
-        }
-        recorder.ended(isGood ? 0 : 1, result.fingerprint());
-        return Ending.of(isGood ? State.HELD : State.FAILED, result, List.of());
+        State ended = switch (outcome.status()) {
+            case PASSED, WAIVED -> State.HELD;
+            case UNDECIDED -> State.UNDECIDED;
+            case FAILED, NO_VERDICT -> State.FAILED;
+            case INTERRUPTED -> State.STOPPED;
+        };
+        recorder.ended(outcome.status().exitCode(), result.fingerprint());
+        return Ending.of(ended, result, List.of());
     }
 
     private static String reason(Throwable e) {
@@ -260,7 +268,7 @@ final class Job implements ProgressListener {
                 .map(one -> one.threshold() + " " + one.text() + breachesOf(one.threshold()))
                 .toList();
         messages = ending.messages();
-        checks = ending.checks();
+        checked = ending.checked();
         total = ending.total();
         state = ending.state();
     }
@@ -328,9 +336,9 @@ final class Job implements ProgressListener {
                 windowAlerts.stream()
                         .map(alert -> new WindowAlert(alert.text(), alert.isCrossed()))
                         .toList(),
-                checks.isEmpty() ? null : CheckStatus.of(checks),
-                checks.isEmpty() ? null : CheckText.verdict(checks),
-                checks,
+                checked == null ? null : checked.verdict().status(),
+                checked == null ? null : checked.verdict().text(),
+                checked == null ? List.of() : checked.checks(),
                 ScenarioForm.hasLoad(scenario),
                 total);
     }

@@ -109,8 +109,8 @@ function withThresholds(run, {text, tone}) {
 
 function runVerdict(run) {
   if (!run.held) return h("span", {class: "bad"}, run.violation || "failed");
-  if (run.undecided.length > 0) return h("span", {class: "warning"}, "undecided");
-  return run.figures.unchecked ? h("span", {class: "warning"}, "not checked") : h("span", {class: "good"}, "passed");
+  if (run.status === "UNDECIDED") return h("span", {class: "warning"}, "undecided");
+  return run.status === "NOT_RUN" ? h("span", {class: "warning"}, "not checked") : h("span", {class: "good"}, "passed");
 }
 
 // ---- selecting two runs to compare

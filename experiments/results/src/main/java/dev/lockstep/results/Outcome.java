@@ -9,7 +9,12 @@ import dev.lockstep.page.Banner;
 import dev.lockstep.page.Tone;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.runlog.RunLog;
+import dev.lockstep.scenario.Cause;
+import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
+import dev.lockstep.scenario.Conclusion;
+import dev.lockstep.scenario.Judge;
+import dev.lockstep.scenario.Verdict;
 import dev.lockstep.threshold.ThresholdOutcome;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -17,12 +22,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The result of a study, for every entry point and format: a {@link Summary}, the details that follow it, and the fields of the
@@ -31,24 +36,17 @@ import java.util.stream.Stream;
 @Internal
 public final class Outcome {
 
-    /** What the verdicts amount to. An exit code and {@code assertPassed} are two functions of it. */
+    /** What an exploration amounts to. */
     public enum Status {
         PASSED,
-        /**
-         * Nothing failed, and what is not established was not requested, as when the checks are disabled. A command succeeds.
-         * {@code assertPassed} does not, because it requests a pass.
-         */
         WAIVED,
-        /** Nothing failed, but something that was requested is not established. */
         UNDECIDED,
         FAILED,
-        /** Nothing is known of the system, as when only the code of checks failed. */
         NO_VERDICT,
         INTERRUPTED
     }
 
-    /** The usual cause of {@link Status#NO_VERDICT}. */
-    public static final String CHECK_THREW = "a check threw an exception";
+    public static final String CHECK_THREW = new Cause.CheckThrew().text();
 
     private final Summary summary = new Summary();
     private final String title;
@@ -72,13 +70,16 @@ public final class Outcome {
     private Optional<Banner> ofChecks = Optional.empty();
     private Optional<String> fingerprint = Optional.empty();
     private boolean toleratesFailures;
-    private Optional<String> whyNoVerdict = Optional.empty();
-    private boolean isUndecided;
-    private boolean hasReservation;
+
+    /** What the study has found, besides the verdicts of its runs and their thresholds. */
+    private final List<Cause> causes = new ArrayList<>();
+
+    private boolean hasPassed;
+    private @Nullable Verdict ofRuns;
     private boolean toleratesUnserved;
     private boolean hasBaseline;
     private boolean hasBounds;
-    private boolean isInterrupted;
+
     private boolean isOfOneRun;
 
     /** Creates an outcome whose page has this title. */
@@ -97,7 +98,7 @@ public final class Outcome {
         this.details = Suppliers.memoize(details::get);
     }
 
-    /** Returns the summary, to which a study adds its answer. A verdict of the tone {@link Tone#BAD} fails the study. */
+    /** Returns the summary, to which a study adds its answer. Its banners only show the {@link #verdict}, and decide nothing. */
     public Summary summary() {
         return summary;
     }
@@ -160,22 +161,48 @@ public final class Outcome {
         return isOfOneRun;
     }
 
-    /** Adds a verdict that keeps the result from being established, without failing it. */
-    public Outcome undecided(String verdict) {
-        summary.verdict(new Banner(Tone.WARNING, verdict));
-        isUndecided = true;
+    /** Records that the study has established its result. That counts only if it has no runs, whose verdict would decide. */
+    public Outcome passed(String text) {
+        summary.verdict(new Banner(Tone.GOOD, text));
+        hasPassed = true;
         return this;
     }
 
-    /** Adds a verdict that is {@link #undecided(String)} if it concerns something that was requested, and a {@link #reservation} if not. */
-    public Outcome undecided(String verdict, boolean isRequested) {
-        return isRequested ? undecided(verdict) : reservation(verdict);
+    /** Fails the study. */
+    public Outcome failed(String text) {
+        summary.verdict(new Banner(Tone.BAD, text));
+        return because(new Cause.RequirementMissed(text));
     }
 
-    /** Adds a verdict that casts doubt only on something that was not requested. */
-    public Outcome reservation(String verdict) {
-        summary.verdict(new Banner(Tone.WARNING, verdict));
-        hasReservation = true;
+    /** Keeps the result from being established, without failing it. */
+    public Outcome undecided(String text) {
+        return undecided(text, new Cause.NotEstablished(text));
+    }
+
+    /** Is {@link #undecided(String)} if the text concerns something that was requested, and a {@link #reservation} if not. */
+    public Outcome undecided(String text, boolean isRequested) {
+        return isRequested ? undecided(text) : reservation(text);
+    }
+
+    /** Casts doubt only on something that was not requested. */
+    public Outcome reservation(String text) {
+        return undecided(text, new Cause.Waived(new Cause.NotEstablished(text)));
+    }
+
+    private Outcome undecided(String text, Cause cause) {
+        summary.verdict(new Banner(Tone.WARNING, text));
+        return because(cause);
+    }
+
+    /** Adds a cause that the caller shows, or that needs no banner. */
+    public Outcome because(Cause cause) {
+        causes.add(cause);
+        return this;
+    }
+
+    /** Sets the verdict of runs that are in no log, or that have rules of their own, like those of an exploration. */
+    public Outcome judged(Verdict runs) {
+        ofRuns = runs;
         return this;
     }
 
@@ -199,19 +226,12 @@ public final class Outcome {
 
     /** Declares that nothing is known of the system, whatever the verdicts say. */
     public Outcome withoutVerdict(String cause) {
-        whyNoVerdict = Optional.of(cause);
-        return this;
-    }
-
-    /** Returns the cause of {@link Status#NO_VERDICT}. */
-    public String whyNoVerdict() {
-        return whyNoVerdict.orElse(CHECK_THREW);
+        return because(new Cause.NoEvidence(cause));
     }
 
     /** Adds the verdict of a study that was stopped, such as {@code interrupted: 3 of 10 runs}. */
     public Outcome interrupted(String verdict) {
-        isInterrupted = true;
-        return undecided(verdict);
+        return undecided(verdict, new Cause.Interrupted(verdict));
     }
 
     /** Sets whether failed checks do not fail the study, because they only rule out changes that a search tried. */
@@ -315,9 +335,12 @@ public final class Outcome {
     public Outcome with(RunLog runs) {
         log = runs;
         RunLogReport report = new RunLogReport(runs);
-        ofChecks = report.verdict().map(verdict -> Verdicts.soFar(verdict, !isInterrupted));
+        ofChecks = report.verdict()
+                .map(verdict ->
+                        Verdicts.soFar(verdict, causes.stream().noneMatch(Cause.Interrupted.class::isInstance)));
         ofChecks.map(this::leading).ifPresent(summary::verdict);
         summary.violations(report.violations());
+        addMissedFaults();
         return fields(report.checkFields()).with(report, report.undecided());
     }
 
@@ -326,6 +349,10 @@ public final class Outcome {
         log = runs;
         ofChecks = Optional.of(verdict);
         summary.verdict(leading(verdict));
+        // the banner of a single run names its faults
+        if (runs.checks().runs().total() != 1) {
+            addMissedFaults();
+        }
         return with(new RunLogReport(runs), undecided);
     }
 
@@ -337,27 +364,33 @@ public final class Outcome {
                 : verdict;
     }
 
+    private void addMissedFaults() {
+        addFaults("UNDECIDED: ", log.missedFaults());
+    }
+
+    private void addFaults(String prefix, List<Cause> faults) {
+        if (!faults.isEmpty()) {
+            String more = faults.size() > 1 ? ", and " + (faults.size() - 1) + " more never happened" : "";
+            summary.verdict(new Banner(Tone.WARNING, prefix + faults.getFirst().text() + more));
+            causes.addAll(faults);
+        }
+    }
+
     private Outcome with(RunLogReport report, List<String> undecided) {
-        SortedMap<String, Boolean> unapplied = log.faultsWithoutRole();
-        if (!unapplied.isEmpty()) {
-            undecided(
-                    "UNDECIDED: fault \"" + unapplied.firstKey() + "\" never found a node in its role"
-                            + (unapplied.size() > 1 ? ", nor did " + (unapplied.size() - 1) + " more" : ""),
-                    unapplied.containsValue(true));
-        }
-        SortedMap<String, Boolean> unreached = log.unreachedFaults();
+        List<Cause> unreached = log.unreachedFaults();
         if (!unreached.isEmpty() && (hasBaseline || !log.thresholds().outcomes().isEmpty())) {
-            undecided(
+            addFaults(
                     "UNDECIDED: " + (hasBaseline ? "the baseline was compared with" : "thresholds were evaluated on")
-                            + " a run that never reached fault \"" + unreached.firstKey() + "\""
-                            + (unreached.size() > 1 ? " and " + (unreached.size() - 1) + " more" : ""),
-                    unreached.containsValue(true));
+                            + " a run that ",
+                    unreached);
         } else if (hasBounds) {
-            log.faultThatARowNeverReached()
-                    .ifPresent(fault -> undecided(
-                            "UNDECIDED: bounds were evaluated on runs that never reached fault \"" + fault + "\""));
+            addFaults(
+                    "UNDECIDED: bounds were evaluated on runs that ",
+                    log.faultThatARowNeverReached().stream().toList());
         }
-        log.thresholds().undecided().forEach(threshold -> undecided("UNDECIDED: threshold " + threshold));
+        log.thresholds()
+                .undecided()
+                .forEach(threshold -> summary.verdict(new Banner(Tone.WARNING, "UNDECIDED: threshold " + threshold)));
         summary.deadline(deadline());
         report.addTo(summary, undecided);
         return fields(report.fields());
@@ -377,42 +410,43 @@ public final class Outcome {
         return log;
     }
 
-    public Status status() {
-        Stream<Banner> counted = summary.verdicts().stream()
-                .filter(verdict -> !toleratesFailures || !ofChecks.equals(Optional.of(verdict)));
-        if (isInterrupted) {
-            return Status.INTERRUPTED;
-        } else if (whyNoVerdict.isPresent()) {
-            return Status.NO_VERDICT;
-        } else if (counted.anyMatch(verdict -> verdict.tone() == Tone.BAD)) {
-            return !toleratesFailures && log.checks().hasOnlyErrorsOfChecks() ? Status.NO_VERDICT : Status.FAILED;
+    /** Returns the verdict of the runs, their thresholds and the study's own findings. */
+    public Verdict verdict() {
+        Verdict runs = ofRuns == null ? log.verdict(toleratesUnserved) : ofRuns;
+        List<Cause> all = new ArrayList<>(causes);
+        if (toleratesFailures && runs.status() == CheckStatus.FAILED) {
+            runs.causes().forEach(cause -> all.add(new Cause.Waived(cause)));
+            long open = log.openRuns(toleratesUnserved);
+            if (open > 0) {
+                all.add(new Cause.RunsUndecided(open, log.checks().runs().total()));
+            }
+        } else {
+            all.addAll(runs.causes());
         }
-        if (isUndecided || !meetsThresholds()) {
-            return Status.UNDECIDED;
-        } else if (!hasReservation && isEstablished()) {
-            return Status.PASSED;
-        }
-        boolean isOpen = log.hasOpenRuns() && !(toleratesUnserved && log.leavesOnlyServiceOpen());
-        return isOpen ? Status.UNDECIDED : Status.WAIVED;
+        boolean hasRuns = ofRuns != null || ofChecks.isPresent();
+        Verdict own = Judge.weigh(all, hasRuns ? runs.status() == CheckStatus.PASSED : hasPassed);
+        return Judge.withThresholds(own, log.thresholds().crossed(), unmetThresholds());
+    }
+
+    /** Returns the conclusion of the {@link #verdict}. */
+    public Conclusion status() {
+        return verdict().conclusion();
     }
 
     /** Returns whether safety was checked, and the study passed or only left requests unserved. */
     public boolean isSafe() {
-        boolean isComplete =
-                List.of(Status.PASSED, Status.WAIVED, Status.UNDECIDED).contains(status())
-                        && !isUndecided
-                        && !hasReservation;
-        return isComplete && log.isSafe() && meetsThresholds();
+        return causes.isEmpty()
+                && log.isSafe()
+                && log.thresholds().outcomes().stream().allMatch(ThresholdOutcome::isKept);
     }
 
-    /** The absence of a bad verdict is no pass: something must have been checked. */
-    private boolean isEstablished() {
-        Stream<Banner> evidence = ofChecks.isPresent() ? ofChecks.stream() : summary.verdicts().stream();
-        return evidence.anyMatch(verdict -> verdict.tone() == Tone.GOOD);
-    }
-
-    private boolean meetsThresholds() {
-        return log.thresholds().outcomes().stream().allMatch(ThresholdOutcome::isKept);
+    /** Returns the thresholds that were neither met nor crossed, which includes those on which no run was evaluated. */
+    private List<String> unmetThresholds() {
+        List<String> crossed = log.thresholds().crossed();
+        return log.thresholds().outcomes().stream()
+                .filter(outcome -> !outcome.isKept() && !crossed.contains(outcome.threshold()))
+                .map(ThresholdOutcome::threshold)
+                .toList();
     }
 
     /** Returns the verdicts that are not good. */

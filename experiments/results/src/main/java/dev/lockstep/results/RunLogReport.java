@@ -8,9 +8,9 @@ import dev.lockstep.page.Section;
 import dev.lockstep.page.TextWriter;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.runlog.RunLog;
+import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
-import dev.lockstep.scenario.NotEnabled;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.scenario.results.CheckText;
 import dev.lockstep.sweep.Cell;
@@ -71,7 +71,8 @@ public final class RunLogReport {
         Map<String, List<String>> byReason = new LinkedHashMap<>();
         for (CheckSummary.Total check : summary.checks()) {
             CheckSummary.Counts runs = check.runs();
-            if (runs.with(status) > 0 && !(status == CheckStatus.NOT_RUN && NotEnabled.includes(check.reason()))) {
+            if (runs.with(status) > 0
+                    && !(status == CheckStatus.NOT_RUN && check.kind() == CheckResult.Kind.NOT_ENABLED)) {
 
                 // the reason is that of the worst status, and a failure has its violation instead
                 boolean isWorst = status == runs.status();
@@ -126,7 +127,10 @@ public final class RunLogReport {
     public List<String> undecided() {
         UndecidedText.Summary summary = new UndecidedText.Summary();
         log.undecided().forEach(run -> summary.add(log.name(run.cell(), run.seed()), run.checks()));
-        return summary.lines(checks.runs().undecided() - log.undecided().size(), "run");
+        long omitted = checks.hasUndecidedCheck()
+                ? checks.runs().undecided() - log.undecided().size()
+                : 0;
+        return summary.lines(omitted, "run");
     }
 
     /** Returns the conditions of the measurement and the outcome of each check. */

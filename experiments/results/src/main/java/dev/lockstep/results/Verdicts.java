@@ -5,9 +5,9 @@ import dev.lockstep.page.Block;
 import dev.lockstep.page.Cell;
 import dev.lockstep.page.Table;
 import dev.lockstep.page.Tone;
-import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
+import dev.lockstep.scenario.Verdict;
 import dev.lockstep.scenario.results.CheckText;
 import dev.lockstep.threshold.ThresholdOutcome;
 import dev.lockstep.threshold.Thresholds;
@@ -21,9 +21,9 @@ public final class Verdicts {
 
     private Verdicts() {}
 
-    /** Returns the verdict for a list of checks. */
-    public static Banner of(List<CheckResult> checks) {
-        return new Banner(tone(CheckStatus.of(checks)), CheckText.verdict(checks));
+    /** Returns the banner of one run. */
+    public static Banner of(Verdict verdict) {
+        return new Banner(tone(verdict.status()), verdict.text());
     }
 
     /**
@@ -50,11 +50,6 @@ public final class Verdicts {
         return verdict.tone() == Tone.GOOD && !isComplete
                 ? new Banner(Tone.WARNING, "all checks held in the runs so far")
                 : verdict;
-    }
-
-    /** Returns a failing verdict with a suffix such as {@code in some runs}. */
-    public static Banner failed(String where) {
-        return new Banner(Tone.BAD, ("A CHECK FAILED " + where).strip());
     }
 
     /** Returns a table with one row per check. */
@@ -97,7 +92,8 @@ public final class Verdicts {
                 .toList();
     }
 
-    private static Tone tone(CheckStatus status) {
+    /** Returns the colour of a status. */
+    public static Tone tone(CheckStatus status) {
         return switch (status) {
             case FAILED -> Tone.BAD;
             case UNDECIDED -> Tone.WARNING;

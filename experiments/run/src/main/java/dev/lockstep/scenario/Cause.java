@@ -9,6 +9,11 @@ public sealed interface Cause {
     /** Returns a clause for reports. */
     String text();
 
+    /** Returns this cause without its {@link Waived} wrapper, if it has one. */
+    default Cause unwaived() {
+        return this instanceof Waived(Cause cause) ? cause.unwaived() : this;
+    }
+
     /** A check found a violation. */
     record CheckFailed(String check) implements Cause {
         @Override
@@ -65,13 +70,13 @@ public sealed interface Cause {
     record FaultNeverHappened(String fault, FaultWindow.NoEffect.Kind kind) implements Cause {
         @Override
         public String text() {
-            return "fault \"" + fault + "\" "
-                    + switch (kind) {
-                        case ROLE_VACANT -> "never found a node in its role";
-                        case NOT_TRIGGERED -> "never injected anything";
-                        case NOT_REACHED -> "was never reached";
-                        case HARMLESS -> "had no effect";
-                    };
+            String name = "fault \"" + fault + "\"";
+            return switch (kind) {
+                case ROLE_VACANT -> name + " never found a node in its role";
+                case NOT_TRIGGERED -> name + " never injected anything";
+                case NOT_REACHED -> "never reached " + name;
+                case HARMLESS -> name + " had no effect";
+            };
         }
     }
 

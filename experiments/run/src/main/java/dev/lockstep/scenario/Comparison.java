@@ -22,4 +22,10 @@ public record Comparison(RealResult real, Prediction virtual) {
                 .filter(check -> check.status().compareTo(CheckStatus.PASSED) < 0);
         return Stream.concat(real.checks().stream(), notPassed).toList();
     }
+
+    /** Returns the verdict of both runs. */
+    @Internal
+    public Verdict verdict() {
+        return Judge.ofReal(real, checks());
+    }
 }

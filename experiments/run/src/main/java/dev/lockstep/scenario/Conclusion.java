@@ -1,20 +1,31 @@
 package dev.lockstep.scenario;
 
-/** What a {@link Verdict} means for a command or a test. Each constant has one exit code. */
+/** What a {@link Verdict} means for a command or a test. */
 public enum Conclusion {
-    /** Everything that was requested was examined, and passed. Exit code 0. */
-    PASSED,
+    /** Everything that was requested was examined, and passed. */
+    PASSED(0),
     /**
-     * Nothing failed, and what is not established was not required, as when the checks are disabled. Exit code 0.
+     * Nothing failed, and what is not established was not required, as when the checks are disabled.
      * {@code assertPassed} fails, because it requests a pass.
      */
-    WAIVED,
-    /** Nothing failed, but something that was requested is not established. Exit code 4. */
-    UNDECIDED,
-    /** A check failed, or a bound was crossed. Exit code 1. */
-    FAILED,
-    /** Nothing is known of the system, as when only the code of checks failed. Exit code 2. */
-    NO_VERDICT,
-    /** The work was stopped before its end. Exit code 130. */
-    INTERRUPTED
+    WAIVED(0),
+    /** Nothing failed, but something that was requested is not established. */
+    UNDECIDED(4),
+    /** A check failed, or a bound was crossed. */
+    FAILED(1),
+    /** Nothing is known of the system, as when only the code of checks failed. */
+    NO_VERDICT(2),
+    /** The work was stopped before its end. */
+    INTERRUPTED(130);
+
+    private final int exitCode;
+
+    Conclusion(int exitCode) {
+        this.exitCode = exitCode;
+    }
+
+    /** Returns the code with which a command exits. */
+    public int exitCode() {
+        return exitCode;
+    }
 }

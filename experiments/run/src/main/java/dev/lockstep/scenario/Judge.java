@@ -9,7 +9,9 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Creates every {@link Verdict}. Each method lists the {@linkplain Cause causes} in one kind of evidence, and {@link #weigh}
@@ -29,7 +31,8 @@ public final class Judge {
     // One run
 
     /** Returns the verdict of a run that ended for this reason. */
-    static Verdict ofRun(Expectations expected, List<CheckResult> checks, List<FaultWindow> faults, String stopped) {
+    public static Verdict ofRun(
+            Expectations expected, List<CheckResult> checks, List<FaultWindow> faults, String stopped) {
         CheckStatus status = CheckStatus.of(checks);
         if (status == CheckStatus.FAILED) {
             return weigh(failures(checks), true);
@@ -60,6 +63,25 @@ public final class Judge {
         return ofRun(expected, checks, List.of(), "");
     }
 
+    /** Returns the verdict of a real run, with checks that may include those of its simulation. */
+    public static Verdict ofReal(RealResult real, List<CheckResult> checks) {
+        return ofRun(real.expectations(), checks, real.faults(), real.stopped());
+    }
+
+    /** Returns the verdict of a run that an early release stored without the outcomes of its checks. */
+    public static Verdict ofStored(
+            Expectations expected, boolean hasFailed, List<String> undecided, boolean isChecked) {
+        if (hasFailed) {
+            return weigh(List.of(new Cause.RunsFailed(1, 1)), true);
+        }
+        return weigh(
+                undecided.stream()
+                        .map(check ->
+                                unlessWaived(expected, new Cause.CheckUndecided(check, "the reason was not stored")))
+                        .toList(),
+                isChecked);
+    }
+
     /**
      * Returns the listed faults that a run did not reach, in addition to those in its verdict. A shortened run may have them, but
      * then a bound on its metrics says nothing about its scenario.
@@ -69,6 +91,7 @@ public final class Judge {
         List<Cause.FaultNeverHappened> counted = verdict.causes(Cause.FaultNeverHappened.class);
         return listedWithoutEffect(verdict.status() == CheckStatus.FAILED ? List.of() : result.faults())
                 .filter(fault -> fault.kind() != NoEffect.Kind.HARMLESS && !counted.contains(fault))
+                .map(fault -> new Cause.FaultNeverHappened(fault.fault(), NoEffect.Kind.NOT_REACHED))
                 .map(fault -> unlessWaived(result.expectations(), fault))
                 .toList();
     }
@@ -98,6 +121,41 @@ public final class Judge {
 
     private static Cause unlessWaived(Expectations expected, Cause cause) {
         return expected.waivesUndecided() ? new Cause.Waived(cause) : cause;
+    }
+
+    // Replays
+
+    /** Returns the verdict of runs that had these violations, of which there is at least one. */
+    public static Verdict ofViolations(List<Violation> violations) {
+        return ofAll(violations.stream()
+                .map(violation -> violation.isErrorOfCheck()
+                        ? new Cause.CheckThrew()
+                        : new Cause.CheckFailed(violation.invariant()))
+                .map(cause -> weigh(List.of(cause), false))
+                .toList());
+    }
+
+    /**
+     * Returns the verdict of the replay of a failure in which no check failed.
+     *
+     * @param whyNotShown why that does not show that the bug is fixed, or null if it does
+     */
+    public static Verdict ofFix(@Nullable String whyNotShown) {
+        return weigh(whyNotShown == null ? List.of() : List.of(new Cause.FixNotShown(whyNotShown)), true);
+    }
+
+    /** Returns the verdict of several results together. It is a pass only if each is. */
+    public static Verdict ofAll(List<Verdict> verdicts) {
+        List<Cause> causes = verdicts.stream()
+                .flatMap(verdict -> verdict.causes().stream())
+                .collect(Collectors.toCollection(ArrayList::new));
+        // an exception in a check must not take the verdict from a violation elsewhere
+        if (causes.stream().anyMatch(cause -> effect(cause) == Conclusion.FAILED)) {
+            causes.removeIf(cause -> effect(cause) == Conclusion.NO_VERDICT);
+        }
+        return weigh(
+                causes,
+                !verdicts.isEmpty() && verdicts.stream().allMatch(verdict -> verdict.status() == CheckStatus.PASSED));
     }
 
     // Many runs
@@ -153,6 +211,14 @@ public final class Judge {
         return open * RUNS_PER_OPEN_RUN <= runs;
     }
 
+    /** Returns the verdict of one or more runs together with the thresholds that they crossed or left undecided. */
+    public static Verdict withThresholds(Verdict runs, List<String> crossed, List<String> undecided) {
+        List<Cause> causes = new ArrayList<>(runs.causes());
+        crossed.forEach(threshold -> causes.add(new Cause.ThresholdCrossed(threshold)));
+        undecided.forEach(threshold -> causes.add(new Cause.ThresholdUndecided(threshold)));
+        return weigh(causes, runs.status() == CheckStatus.PASSED);
+    }
+
     // The rule
 
     /**
@@ -183,8 +249,17 @@ public final class Judge {
         return new Verdict(status, conclusion, List.copyOf(causes));
     }
 
+    /** Returns the first cause of a verdict whose conclusion is {@link Conclusion#NO_VERDICT}. */
+    public static String whyNoVerdict(Verdict verdict) {
+        return verdict.causes().stream()
+                .filter(cause -> effect(cause) == Conclusion.NO_VERDICT)
+                .findFirst()
+                .orElseThrow()
+                .text();
+    }
+
     private static boolean isAbsenceOfChecks(Cause cause) {
-        return cause instanceof Cause.NothingExamined || cause instanceof Cause.Waived(Cause.NothingExamined _);
+        return cause.unwaived() instanceof Cause.NothingExamined;
     }
 
     private static Conclusion effect(Cause cause) {

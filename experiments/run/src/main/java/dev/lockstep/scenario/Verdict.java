@@ -1,5 +1,6 @@
 package dev.lockstep.scenario;
 
+import dev.lockstep.node.Internal;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -46,22 +47,30 @@ public final class Verdict {
         return conclusion == Conclusion.UNDECIDED;
     }
 
+    /** Returns whether tables count and mark this as undecided. That includes an open run in which nothing was checked. */
+    @Internal
+    public boolean countsAsUndecided() {
+        return status == CheckStatus.UNDECIDED || isOpen();
+    }
+
     /** Returns the line that reports print for a run. Scripts match it, so its wording must not change. */
     public String text() {
         return switch (status) {
             case FAILED -> "A CHECK FAILED";
-            case UNDECIDED ->
-                unwrapped()
-                        .map(Verdict::subject)
-                        .distinct()
-                        .collect(Collectors.joining(", ", "no check failed, but UNDECIDED: ", ""));
+            case UNDECIDED -> "no check failed, but UNDECIDED: " + String.join(", ", subjects());
             case PASSED -> "all checks held";
             case NOT_RUN -> "nothing was checked";
         };
     }
 
+    /** Returns a few words for each cause: the name of a check, or else its text. */
+    @Internal
+    public List<String> subjects() {
+        return unwrapped().map(Verdict::subject).distinct().toList();
+    }
+
     private Stream<Cause> unwrapped() {
-        return causes.stream().map(cause -> cause instanceof Cause.Waived(Cause waived) ? waived : cause);
+        return causes.stream().map(Cause::unwaived);
     }
 
     private static String subject(Cause cause) {

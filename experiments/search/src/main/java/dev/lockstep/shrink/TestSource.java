@@ -26,23 +26,6 @@ record TestSource(String className, String text) {
     private static final int MAX_KINDS = 2;
     private static final String INDENT = " ".repeat(16);
 
-    private static final String ALL_PASSED = """
-            // An undecided check is not a pass. The scenario may need a longer duration to decide it.
-                    assertEquals(CheckStatus.PASSED, result.status(), () -> result.checks().toString());""";
-
-    private static final String PASSED_ONCE_HEALED = """
-            // Correct code may serve no client while a fault lasts, so it must pass only once the faults have healed.
-                    RunResult healed = Runner.run(
-                            scenario.toBuilder()
-                                    .fault(Faults.at(scenario.duration()).heal())
-                                    .duration(scenario.duration().plusSeconds(30))
-                                    .build(),
-                            result.seed());
-                    assertEquals(CheckStatus.PASSED, healed.status(), () -> healed.checks().toString());""";
-
-    /** Servers without clients may have no check that could pass. */
-    private static final String NONE_UNDECIDED = "assertEquals(List.of(), result.undecided());";
-
     private static final String OTHER_SEEDS = """
             // Any edit can change the random values, and so hide the bug from one seed.
             long events = result.events();
@@ -58,9 +41,12 @@ record TestSource(String className, String text) {
     private static final String TEXT = """
         import static org.junit.jupiter.api.Assertions.assertEquals;
 
-        %simport dev.lockstep.scenario.RunResult;
+        import dev.lockstep.scenario.CheckStatus;
+        import dev.lockstep.scenario.Regression;
+        import dev.lockstep.scenario.RunResult;
         import dev.lockstep.scenario.Runner;
         import dev.lockstep.scenario.Scenario;
+        import dev.lockstep.scenario.Verdict;
         import java.util.List;
         import org.junit.jupiter.api.Test;
 
@@ -74,7 +60,9 @@ record TestSource(String className, String text) {
                 RunResult result = Runner.run(scenario, %dL);
 
                 assertEquals(List.of(), result.violations());
-                %s%s
+                // A check that is undecided, or had nothing to examine, does not show that the bug is fixed.
+                Verdict verdict = Regression.verdict(scenario, result%s);
+                assertEquals(CheckStatus.PASSED, verdict.status(), verdict::toString);%s
             }
         }
         """;
@@ -89,9 +77,8 @@ record TestSource(String className, String text) {
         Scenario scenario = capsule.resolvedScenario();
         String check = capsule.violation().invariant();
         String className = className(run);
-        boolean mayPassNone = scenario.clients() == 0 && !capsule.violation().isOfCheck();
-        boolean needsHealing = !mayPassNone
-                && scenario.faults().flattened().anyMatch(fault -> fault.window() == null && fault.isHealed());
+        String reporter = capsule.check();
+        String required = reporter == null ? "" : ", " + JavaText.literal(reporter) + ", " + JavaText.literal(check);
         String yaml =
                 JavaText.expression(ScenarioText.saved(capsule, tree -> ProjectPaths.forTest(tree, directory)), INDENT);
         return new TestSource(
@@ -99,14 +86,12 @@ record TestSource(String className, String text) {
                 String.format(
                         Locale.ROOT,
                         TEXT,
-                        (needsHealing ? "import dev.lockstep.fault.Faults;\n" : "")
-                                + (mayPassNone ? "" : "import dev.lockstep.scenario.CheckStatus;\n"),
                         "violation of " + check.replaceAll("[^\\w.-]+", " "),
                         className,
                         methodName(check, kinds(scenario)),
                         yaml,
                         capsule.seed(),
-                        mayPassNone ? NONE_UNDECIDED : needsHealing ? PASSED_ONCE_HEALED : ALL_PASSED,
+                        required,
                         OtherSeeds.applyTo(capsule) ? otherSeeds(check) : ""));
     }
 

@@ -17,9 +17,9 @@ import dev.lockstep.metric.Metrics;
 import dev.lockstep.realtime.ResourceFigure;
 import dev.lockstep.realtime.ResourceSample;
 import dev.lockstep.realtime.Threads;
-import dev.lockstep.results.Outcome;
 import dev.lockstep.sampling.LongerRuns;
 import dev.lockstep.scenario.Comparison;
+import dev.lockstep.scenario.Conclusion;
 import dev.lockstep.scenario.Prediction;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.RealResult;
@@ -190,7 +190,7 @@ class RealResourcesTest {
 
     @ParameterizedTest
     @CsvSource({"0, UNDECIDED", "80, FAILED"})
-    void aBoundOnTheHeapIsNotMetWhileTheLeakCheckIsInDoubt(double growth, Outcome.Status status) {
+    void aBoundOnTheHeapIsNotMetWhileTheLeakCheckIsInDoubt(double growth, Conclusion status) {
         Map<String, Number> measures = new TreeMap<>(growing(growth).measures());
         measures.put(HeapGrowth.IN_DOUBT, 1);
         RealResult real = RecordCopy.with(growing(growth), "measures", measures);

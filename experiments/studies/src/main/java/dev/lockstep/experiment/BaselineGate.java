@@ -7,12 +7,11 @@ import dev.lockstep.bench.GridBaseline;
 import dev.lockstep.bench.SavedBaseline;
 import dev.lockstep.data.InputFiles;
 import dev.lockstep.data.InvalidInputException;
-import dev.lockstep.page.Banner;
-import dev.lockstep.page.Tone;
 import dev.lockstep.results.Outcome;
 import dev.lockstep.runner.JavaEntryPoint;
 import dev.lockstep.runner.StudyRunner;
 import dev.lockstep.runner.SweepTask;
+import dev.lockstep.scenario.Conclusion;
 import dev.lockstep.study.SweepOutput;
 import dev.lockstep.study.baseline.BaselineOutput;
 import dev.lockstep.study.baseline.BaselineSaveOutput;
@@ -72,12 +71,11 @@ final class BaselineGate {
                 .measuring(setup.selection().withSampledAmong(name -> isAll));
         GateChoice choice = choice(execution, isAll);
         SweepOutput output =
-                BaselineSaveOutput.ofGrid(execution, choice.names(), file.toString(), (recorder, summary) -> {
+                BaselineSaveOutput.ofGrid(execution, choice.names(), file.toString(), (recorder, outcome) -> {
                     if (replacesComparison) {
                         // a build that sets the property by mistake must not turn green
-                        summary.verdict(new Banner(
-                                Tone.BAD,
-                                "BASELINE SAVED, NOT COMPARED: commit it, and run again without -D" + SAVE_PROPERTY));
+                        outcome.failed(
+                                "BASELINE SAVED, NOT COMPARED: commit it, and run again without -D" + SAVE_PROPERTY);
                     }
                     Baseline baseline = choice.forSaving("measure", recorder.gridBaseline(null));
                     baseline.write(file);
@@ -125,7 +123,7 @@ final class BaselineGate {
                     .notes(List.of(
                             "note: only 'lockstep baseline compare' compares the real CPU time in the baseline"));
         }
-        if (outcome.status() != Outcome.Status.PASSED
+        if (outcome.status() != Conclusion.PASSED
                 && outcome.log().checks().allPassed()
                 && outcome.log().thresholds().areKept()) {
             outcome.summary().commands(List.of("baseline     " + file, "to accept    " + HOW_TO_SAVE));

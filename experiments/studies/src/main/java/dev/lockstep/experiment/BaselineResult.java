@@ -5,6 +5,7 @@ import dev.lockstep.bench.Change;
 import dev.lockstep.bench.MetricNote;
 import dev.lockstep.comparison.Difference;
 import dev.lockstep.results.Outcome;
+import dev.lockstep.scenario.Conclusion;
 import dev.lockstep.views.OutcomeText;
 import java.util.List;
 
@@ -24,7 +25,7 @@ public final class BaselineResult extends StudyResult<BaselineResult> {
 
     /** Returns whether {@link #assertPassed} would return normally. */
     public boolean hasPassed() {
-        return outcome.status() == Outcome.Status.PASSED;
+        return outcome.status() == Conclusion.PASSED;
     }
 
     /**

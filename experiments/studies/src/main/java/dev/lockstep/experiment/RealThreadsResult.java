@@ -10,6 +10,7 @@ import dev.lockstep.runner.RealTask;
 import dev.lockstep.runner.StudyRunner;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.Comparison;
+import dev.lockstep.scenario.Conclusion;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.study.real.RealOutcome;
@@ -54,7 +55,7 @@ public final class RealThreadsResult extends StudyResult<RealThreadsResult> {
         RealTask task = new RealTask(plan, setup.metrics(), setup.thresholds, options.settings(), setup.directory);
         Outcome outcome = StudyRunner.run(task, new JavaEntryPoint("real threads"));
         task.throwAnyError();
-        if (outcome.status() != Outcome.Status.PASSED) {
+        if (outcome.status() != Conclusion.PASSED) {
             // real runs have no capsule to which their verdict could refer
             outcome.summary().reasons().forEach(System.err::println);
         }

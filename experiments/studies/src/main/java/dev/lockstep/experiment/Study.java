@@ -1,7 +1,5 @@
 package dev.lockstep.experiment;
 
-import dev.lockstep.page.Banner;
-import dev.lockstep.page.Tone;
 import dev.lockstep.results.Outcome;
 import dev.lockstep.study.StudyReport;
 import java.util.List;
@@ -90,17 +88,15 @@ public final class Study extends StudyResult<Study> {
                 part.result().outcome(),
                 part.result().mainSections()));
         Outcome outcome = report.outcome();
-        parts.stream()
-                .filter(Part::isRefuted)
-                .forEach(part -> outcome.summary().verdict(new Banner(Tone.BAD, part.heading() + ": " + REFUTED)));
+        parts.stream().filter(Part::isRefuted).forEach(part -> outcome.failed(part.heading() + ": " + REFUTED));
         if (parts.isEmpty()) {
             outcome.undecided(EMPTY);
         } else if (outcome.summary().verdicts().isEmpty()) {
-            outcome.summary()
-                    .verdict(
-                            whyNotPassed().isEmpty()
-                                    ? new Banner(Tone.GOOD, "all results passed")
-                                    : new Banner(Tone.WARNING, "not all results passed"));
+            if (whyNotPassed().isEmpty()) {
+                outcome.passed("all results passed");
+            } else {
+                outcome.reservation("not all results passed");
+            }
         }
         return outcome;
     }

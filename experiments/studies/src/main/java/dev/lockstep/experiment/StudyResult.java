@@ -9,6 +9,7 @@ import dev.lockstep.results.Frame;
 import dev.lockstep.results.Outcome;
 import dev.lockstep.results.Summary;
 import dev.lockstep.results.Summary.Layout;
+import dev.lockstep.scenario.Conclusion;
 import dev.lockstep.store.ConsoleText;
 import dev.lockstep.views.FrameFiles;
 import dev.lockstep.views.OutcomePage;
@@ -139,7 +140,7 @@ public abstract class StudyResult<R extends StudyResult<R>> {
     abstract Outcome outcome();
 
     Optional<String> whyNotPassed() {
-        return outcome().status() == Outcome.Status.PASSED
+        return outcome().status() == Conclusion.PASSED
                 ? Optional.empty()
                 : Optional.of(OutcomeText.explanation(outcome()));
     }

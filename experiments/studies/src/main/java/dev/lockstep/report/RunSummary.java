@@ -51,7 +51,7 @@ public record RunSummary(@Nullable Scenario scenario, RunResult result, RunDetai
 
     @Override
     public CheckSummary checks() {
-        return CheckSummary.of(result.checks());
+        return CheckSummary.EMPTY.plus(result.verdict(), result.checks());
     }
 
     @Override
@@ -110,13 +110,10 @@ public record RunSummary(@Nullable Scenario scenario, RunResult result, RunDetai
         }
         content.fields(FaultNotes.fields(log.notes()));
         // the notes of a log are worded for several runs
-        RunLog withoutNotes = (scenario == null
-                        ? RunLog.of(checks())
-                        : RunLog.of(scenario, checks()).addFaults(scenario, result))
-                .evaluating(log.thresholds());
+        RunLog withoutNotes = RunLog.of(result).evaluating(log.thresholds());
         return content.with(
                 withoutNotes,
-                Verdicts.of(result.checks()),
+                Verdicts.of(result.verdict()),
                 UndecidedText.lines(result.held() ? result.undecided() : List.of()));
     }
 

@@ -13,10 +13,10 @@ import dev.lockstep.results.Frame;
 import dev.lockstep.results.Outcome;
 import dev.lockstep.runlog.RunLog;
 import dev.lockstep.runlog.RunValues;
+import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.checks.RunChecks;
-import dev.lockstep.scenario.results.OpenRuns;
 import dev.lockstep.study.diagnosis.DiagnosisReport;
 import dev.lockstep.sweep.ArmGrid;
 import dev.lockstep.sweep.Cell;
@@ -161,7 +161,7 @@ public final class DiagnosisTask implements StudyTask {
             confirmations.addAll(early(analysis.prepare(workers), named));
             if (!isComplete()
                     || (diagnosis().isConclusive()
-                            && shortRuns.stream().allMatch(run -> run.result().isDecided())
+                            && shortRuns.stream().allMatch(run -> run.result().status() != CheckStatus.UNDECIDED)
                             && confirmations.stream()
                                     .allMatch(run ->
                                             analysis.confirms(List.of(run), List.of(shortRuns.get(run.index())))))) {
@@ -194,7 +194,7 @@ public final class DiagnosisTask implements StudyTask {
                     values.add(
                             run.cell(),
                             run.result(),
-                            RunValues.verdict(OpenRuns.status(run.cell().scenario(), run.result())));
+                            RunValues.verdict(run.result().verdict()));
                 });
         diagnosis = analysis.diagnosis();
         return result;

@@ -15,7 +15,6 @@ import dev.lockstep.runlog.RunValues;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.notes.RunNote;
-import dev.lockstep.scenario.results.OpenRuns;
 import dev.lockstep.store.Arguments;
 import dev.lockstep.study.FitRangeReport;
 import dev.lockstep.study.Frames;
@@ -226,10 +225,7 @@ public final class SweepTask implements StudyTask {
         if (entry.needsTable()) {
             RunResult ended = run.result();
             boolean isInvalid = ended.caveats().stream().anyMatch(note -> note.kind() == RunNote.Kind.INVALID_TIMINGS);
-            values.add(
-                    run.cell(),
-                    ended,
-                    RunValues.verdict(OpenRuns.status(run.cell().scenario(), ended), isInvalid, all));
+            values.add(run.cell(), ended, RunValues.verdict(ended.verdict(), isInvalid, all));
         }
     }
 

@@ -6,17 +6,20 @@ import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.results.Frame;
 import dev.lockstep.runlog.RunValues;
+import dev.lockstep.scenario.CheckStatus;
+import dev.lockstep.scenario.Verdict;
 import dev.lockstep.sweep.Axis;
 import dev.lockstep.sweep.Measured;
-import dev.lockstep.sweep.StoredNotes;
 import dev.lockstep.sweep.StoredRun;
 import dev.lockstep.sweep.StoredSweep;
 import dev.lockstep.sweep.StoredThresholds;
+import dev.lockstep.sweep.SweepVerdicts;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the runs in the directory of a sweep as a table. */
@@ -47,8 +50,16 @@ public final class StoredFrames {
         Map<String, String> shared =
                 new LinkedHashMap<>(runs.isEmpty() ? Map.of() : runs.get(0).parameters());
         shared.keySet().removeAll(labels);
-        long open = runs.stream().filter(run -> !verdict(run).isEmpty()).count();
-        int unchecked = StoredNotes.unchecked(directory, runs).size();
+        Function<StoredRun, Verdict> verdicts = SweepVerdicts.read(directory, runs, _ -> sweep.scenario());
+        long open = runs.stream()
+                .map(verdicts)
+                .map(RunValues::verdict)
+                .filter(mark -> !mark.isEmpty())
+                .count();
+        long unchecked = runs.stream()
+                .map(verdicts)
+                .filter(verdict -> verdict.status() == CheckStatus.NOT_RUN)
+                .count();
         List<String> problems = new ArrayList<>();
         if (open > 0) {
             problems.add(open + " of " + runs.size() + " runs failed a check or are undecided");
@@ -61,7 +72,9 @@ public final class StoredFrames {
                 directory.toString(),
                 Frame.plus(labels, Frame.SEED),
                 metrics,
-                runs.stream().map(run -> row(run, labels, metrics)).toList(),
+                runs.stream()
+                        .map(run -> row(run, verdicts.apply(run), labels, metrics))
+                        .toList(),
                 problems,
                 sweep.runtimeRevision() == RuntimeRevision.LATEST
                         ? List.of()
@@ -71,17 +84,14 @@ public final class StoredFrames {
                 shared);
     }
 
-    private static Frame.Row row(StoredRun run, List<String> labels, List<Metric> metrics) {
+    private static Frame.Row row(StoredRun run, Verdict verdict, List<String> labels, List<Metric> metrics) {
         Map<String, Measured> values = run.held() ? run.observations() : Map.of();
         List<@Nullable Record> columns = new ArrayList<>();
         metrics.forEach(metric -> columns.add(values.get(metric.name())));
         List<String> parameters = labels.stream()
                 .map(label -> run.parameters().getOrDefault(label, ""))
                 .toList();
-        return new Frame.Row(Frame.plus(parameters, String.valueOf(run.seed())), columns, verdict(run), values::get);
-    }
-
-    private static String verdict(StoredRun run) {
-        return !run.held() ? RunValues.FAILED : run.undecided().isEmpty() ? "" : RunValues.UNDECIDED;
+        return new Frame.Row(
+                Frame.plus(parameters, String.valueOf(run.seed())), columns, RunValues.verdict(verdict), values::get);
     }
 }

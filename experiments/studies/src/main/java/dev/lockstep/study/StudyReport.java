@@ -43,6 +43,7 @@ public final class StudyReport {
         verdicts.forEach(
                 verdict -> outcome.summary().verdict(new Banner(verdict.tone(), heading + ": " + verdict.text())));
         outcome.summary().answer(conclusion.isEmpty() ? List.of() : List.of(heading + ": " + conclusion));
+        part.verdict().causes().forEach(outcome::because);
         outcome.revisions(part.revisions());
         report.section(heading)
                 .textOnly(List.of("== " + heading + " =="))

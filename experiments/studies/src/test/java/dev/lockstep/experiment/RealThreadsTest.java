@@ -16,6 +16,7 @@ import dev.lockstep.results.Outcome;
 import dev.lockstep.runner.RealFiles;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.Comparison;
+import dev.lockstep.scenario.Conclusion;
 import dev.lockstep.scenario.Machinery;
 import dev.lockstep.scenario.Prediction;
 import dev.lockstep.scenario.ProgressListener;
@@ -413,7 +414,7 @@ class RealThreadsTest {
                 List.of(),
                 MetricRegistry.ofReal(ECHO));
 
-        assertThat(outcome.status()).isEqualTo(Outcome.Status.INTERRUPTED);
+        assertThat(outcome.status()).isEqualTo(Conclusion.INTERRUPTED);
         assertThat(StudyResult.text(stream -> OutcomeText.print(outcome, stream)))
                 .contains("all checks held in the runs so far", "interrupted: 1 of 2 runs", "nodes=3, seed 1:");
     }

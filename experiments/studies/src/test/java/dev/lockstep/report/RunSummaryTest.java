@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.page.Banner;
 import dev.lockstep.page.Tone;
-import dev.lockstep.results.Outcome;
 import dev.lockstep.results.Summary;
 import dev.lockstep.results.Wrapping;
 import dev.lockstep.runlog.RunLog;
 import dev.lockstep.scenario.CheckSummary;
+import dev.lockstep.scenario.Conclusion;
 import dev.lockstep.scenario.NotEnabled;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
@@ -109,7 +109,7 @@ class RunSummaryTest {
                                 failed,
                                 RunLog.of(new CheckSummary(new CheckSummary.Counts(2, 0, 0, 0), List.of())))
                         .status())
-                .isEqualTo(Outcome.Status.FAILED);
+                .isEqualTo(Conclusion.FAILED);
     }
 
     @Test

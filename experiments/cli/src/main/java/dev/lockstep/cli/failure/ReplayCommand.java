@@ -11,8 +11,10 @@ import dev.lockstep.cli.Terminal;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.page.Banner;
-import dev.lockstep.page.Tone;
+import dev.lockstep.results.Verdicts;
 import dev.lockstep.scenario.CheckSummary;
+import dev.lockstep.scenario.Expectations;
+import dev.lockstep.scenario.Judge;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Violation;
@@ -129,7 +131,9 @@ public final class ReplayCommand extends Subcommand {
             lasting = LastingReplay.of(capsule, progress.expectingEndAt(violation.timeNanos()), progress::update);
         }
         Replay replay = lasting.replay();
-        CheckText.knownFailures(CheckSummary.of(replay.result().checks())).forEach(out::println);
+        CheckText.knownFailures(CheckSummary.EMPTY.plus(
+                        replay.result().verdict(), replay.result().checks()))
+                .forEach(out::println);
         if (replay.reproduced()) {
             out.println(
                     capsule.showsAssertion()
@@ -138,22 +142,19 @@ public final class ReplayCommand extends Subcommand {
             if (!picture.isRequested()) {
                 out.println("explain  " + CommandLines.withProtocols(Arguments.explain(file)));
             }
-            return ExitCode.ofFailure(lasting.violations(), session);
+            return ExitCode.of(lasting.verdict(), session);
         }
-        Tone ofPass = lasting.whyUndecided() == null ? Tone.GOOD : Tone.WARNING;
-        out.println(session.colored(new Banner(lasting.outcome().isFailure() ? Tone.BAD : ofPass, summary(lasting))));
+        out.println(session.colored(new Banner(Verdicts.tone(lasting.verdict().status()), summary(lasting))));
         replay.differences().stream()
                 .filter(difference -> !otherClasses.equals(Optional.of(difference)))
                 .forEach(difference -> out.println("  " + difference));
-        if (lasting.outcome().isFailure()) {
-            return ExitCode.ofFailure(lasting.violations(), session);
-        }
+
         FailureRate rate = capsule.rate();
-        if (rate != null) {
+        if (rate != null && !lasting.outcome().isFailure()) {
             out.println("verify   a replay proves little, because any change can shift its timing. Explore again: "
                     + HuntReport.verification(rate));
         }
-        return lasting.whyUndecided() == null ? ExitCode.HELD : ExitCode.UNDECIDED;
+        return ExitCode.of(lasting.verdict(), session);
     }
 
     private static String summary(LastingReplay lasting) {
@@ -176,7 +177,10 @@ public final class ReplayCommand extends Subcommand {
                 lasting.whyUndecided() != null
                         ? "UNDECIDED: no check failed, but " + lasting.whyUndecided()
                         : "PASSED: "
-                                + CheckText.verdict(lasting.replay().result().checks())
+                                + Judge.ofChecks(
+                                                Expectations.DEFAULT,
+                                                lasting.replay().result().checks())
+                                        .text()
                                 + ", the failure did not recur; "
                                 + lasting.otherSeeds().text();
             default -> "FAILED: another check failed";

@@ -6,8 +6,10 @@ import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.page.Banner;
 import dev.lockstep.page.Tone;
+import dev.lockstep.scenario.CheckStatus;
+import dev.lockstep.scenario.Judge;
 import dev.lockstep.scenario.ProgressListener;
-import dev.lockstep.scenario.Violation;
+import dev.lockstep.scenario.Verdict;
 import dev.lockstep.scenario.progress.ConsoleProgress;
 import dev.lockstep.scenario.progress.WorkMeter;
 import dev.lockstep.shrink.LastingReplay;
@@ -27,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 final class ReplaySuite {
 
     private final CommandSession session;
-    private final List<Violation> failures = new ArrayList<>();
+    private final List<Verdict> verdicts = new ArrayList<>();
 
     ReplaySuite(CommandSession session) {
         this.session = session;
@@ -55,15 +57,13 @@ final class ReplaySuite {
             int otherSeeds,
             @Nullable String undecided) {
 
-        /** Replays a capsule, and adds its violation to a list if it still fails. */
-        static Line of(Path file, List<Violation> failures, ProgressListener progress, Consumer<String> status) {
+        /** Replays a capsule, and adds its verdict to a list unless it cannot be read. */
+        static Line of(Path file, List<Verdict> verdicts, ProgressListener progress, Consumer<String> status) {
             try {
                 Capsule capsule = Capsule.read(file);
                 LastingReplay replay = LastingReplay.of(capsule, progress, status);
                 LastingReplay.Outcome outcome = replay.outcome();
-                if (outcome.isFailure()) {
-                    failures.add(replay.violations().stream().findFirst().orElse(capsule.violation()));
-                }
+                verdicts.add(replay.verdict());
                 return new Line(
                         file.toString(),
                         outcome.isFailure(),
@@ -133,13 +133,12 @@ final class ReplaySuite {
 
     private List<Line> replay(List<Path> files, Consumer<Line> print) {
         try (ConsoleProgress progress = session.progress(ConsoleProgress.Unit.RUNS)) {
-            return replay(files, failures, progress, print);
+            return replay(files, verdicts, progress, print);
         }
     }
 
     /** All capsules share one progress line, so that it also appears if each of them is short. */
-    static List<Line> replay(
-            List<Path> files, List<Violation> failures, ConsoleProgress progress, Consumer<Line> print) {
+    static List<Line> replay(List<Path> files, List<Verdict> verdicts, ConsoleProgress progress, Consumer<Line> print) {
         List<Line> lines = new ArrayList<>();
         progress.work().plan(files.size());
         for (Path file : files) {
@@ -148,7 +147,7 @@ final class ReplaySuite {
             WorkMeter.Part part = progress.work().begin(1);
             Line line = Line.of(
                     file,
-                    failures,
+                    verdicts,
                     ProgressListener.both(part.listener(), ProgressListener.atEveryPosition(progress::pollAt)),
                     status);
             part.finish();
@@ -159,12 +158,11 @@ final class ReplaySuite {
     }
 
     private int exitCode(List<Line> lines) {
-        if (!failures.isEmpty()) {
-            return ExitCode.ofFailure(failures, session);
-        } else if (lines.stream().anyMatch(line -> line.problem() != null)) {
-            return ExitCode.BAD_INPUT;
-        }
-        return lines.stream().anyMatch(line -> line.undecided() != null) ? ExitCode.UNDECIDED : ExitCode.HELD;
+        Verdict verdict = Judge.ofAll(verdicts);
+        boolean hasUnreadable = lines.stream().anyMatch(line -> line.problem() != null);
+        return hasUnreadable && verdict.status() != CheckStatus.FAILED
+                ? ExitCode.BAD_INPUT
+                : ExitCode.of(verdict, session);
     }
 
     private static List<Path> capsules(Path folder) {

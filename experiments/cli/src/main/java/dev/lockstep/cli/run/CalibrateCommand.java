@@ -24,6 +24,7 @@ import dev.lockstep.realtime.Threads;
 import dev.lockstep.results.Outcome;
 import dev.lockstep.results.Summary;
 import dev.lockstep.scenario.Catalog;
+import dev.lockstep.scenario.Judge;
 import dev.lockstep.scenario.Machinery;
 import dev.lockstep.scenario.MeasuredParts;
 import dev.lockstep.scenario.Protocols;
@@ -142,7 +143,7 @@ public final class CalibrateCommand extends Subcommand {
             session.messages().println(e.getMessage());
             session.messages().println("A CHECK FAILED, so no model was written");
             session.printReplay(e.capsule().write(Path.of("")));
-            return ExitCode.ofFailure(List.of(e.capsule().violation()), session);
+            return ExitCode.of(Judge.ofViolations(List.of(e.capsule().violation())), session);
         }
     }
 

@@ -21,6 +21,8 @@ import dev.lockstep.results.Outcome;
 import dev.lockstep.results.Summary;
 import dev.lockstep.runlog.RunLog;
 import dev.lockstep.runlog.RunValues;
+import dev.lockstep.scenario.Conclusion;
+import dev.lockstep.scenario.Expectations;
 import dev.lockstep.scenario.ExperimentSession;
 import dev.lockstep.scenario.KnownFailure;
 import dev.lockstep.scenario.MetricSelection;
@@ -30,7 +32,6 @@ import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Trial;
-import dev.lockstep.scenario.UndecidedChecks;
 import dev.lockstep.scenario.progress.ConsoleProgress;
 import dev.lockstep.scenario.progress.StopWatch;
 import dev.lockstep.scenario.progress.WorkMeter;
@@ -471,11 +472,10 @@ final class TerminalSession implements ExperimentSession {
         }
         if (json) {
             output.release();
-            boolean isInJson =
-                    (outcome.status() == Outcome.Status.UNDECIDED || outcome.status() == Outcome.Status.WAIVED)
-                            && shown != null
-                            && shown.checks().runs().equals(log.checks().runs());
-            if (isInJson || outcome.status() == Outcome.Status.PASSED) {
+            boolean isInJson = (outcome.status() == Conclusion.UNDECIDED || outcome.status() == Conclusion.WAIVED)
+                    && shown != null
+                    && shown.checks().runs().equals(log.checks().runs());
+            if (isInJson || outcome.status() == Conclusion.PASSED) {
                 thresholds.print(session.err());
             } else {
                 outcome.findings().forEach(session.err()::println);
@@ -493,7 +493,7 @@ final class TerminalSession implements ExperimentSession {
                 ? outcome
                 : outcome.undecided(
                         "UNDECIDED: nothing was checked, because the experiment gave its session no run",
-                        scenario.checks().undecided() != UndecidedChecks.REPORT);
+                        !Expectations.of(scenario.checks()).waivesUndecided());
     }
 
     private Outcome outcome(@Nullable ShownResult result) {

@@ -115,8 +115,8 @@ public final class BaselineSaveCommand extends Subcommand {
         GateChoice choice = gate.choice(inputs.measures(), execution.plan());
         CaseRuns runs = new CaseRuns(execution, inputs.thresholds(), inputs, session);
 
-        SweepOutput output = BaselineSaveOutput.ofGrid(execution, choice.names(), place.text(), (recorder, summary) -> {
-            Costs costs = measureCosts(execution.plan(), repeat, summary);
+        SweepOutput output = BaselineSaveOutput.ofGrid(execution, choice.names(), place.text(), (recorder, outcome) -> {
+            Costs costs = measureCosts(execution.plan(), repeat, outcome.summary());
             Baseline baseline = choice.forSaving(GateOptions.MEASURE, recorder.gridBaseline(costs));
             place.save(new SavedBaseline(baseline, null, scenarioOrigin().orElse(null)));
             return baseline;
@@ -157,8 +157,8 @@ public final class BaselineSaveCommand extends Subcommand {
                 null,
                 List.of());
         BaselineRecorder recorder = new BaselineRecorder(execution.plan(), suite);
-        SweepOutput output = new BaselineSaveOutput(bench, recorder, place.text(), (result, summary) -> {
-            Costs costs = measureCosts(result.plan(), repeat, summary);
+        SweepOutput output = new BaselineSaveOutput(bench, recorder, place.text(), (result, outcome) -> {
+            Costs costs = measureCosts(result.plan(), repeat, outcome.summary());
             Baseline baseline = choice.forSaving(GateOptions.MEASURE, recorder.baseline(costs));
             place.save(new SavedBaseline(
                     baseline, selection.origin(inputs.assignments()).orElse(null), null));

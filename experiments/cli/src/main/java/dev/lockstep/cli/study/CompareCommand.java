@@ -17,7 +17,6 @@ import dev.lockstep.scorecard.ScorecardBuilder;
 import dev.lockstep.study.comparison.StoredStudy;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.sweep.StoredNotes;
-import dev.lockstep.sweep.StoredRun;
 import dev.lockstep.sweep.SweepMetrics;
 import dev.lockstep.views.SummaryText;
 import java.nio.file.Path;
@@ -161,11 +160,6 @@ public final class CompareCommand extends Subcommand {
         session.reports().require(names -> Optional.of(outcome.table(names)), List.of());
         new SummaryText(outcome.summary(), session.layout()).setUp().forEach(session::status);
         session.print(outcome);
-        List<StoredRun> failed = comparison.failedRuns();
-        if (failed.isEmpty()) {
-            return outcome.status() == Outcome.Status.UNDECIDED ? ExitCode.UNDECIDED : ExitCode.HELD;
-        }
-        return ExitCode.ofFailure(
-                failed.size(), failed.stream().filter(StoredRun::isErrorOfCheck).count(), session);
+        return ExitCode.of(outcome.verdict(), session);
     }
 }

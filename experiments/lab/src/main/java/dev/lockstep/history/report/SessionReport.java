@@ -8,11 +8,11 @@ import dev.lockstep.history.SessionVerdict;
 import dev.lockstep.history.StoredRunResult;
 import dev.lockstep.metric.ResourceNoise;
 import dev.lockstep.page.Tone;
-import dev.lockstep.recording.RunLine;
 import dev.lockstep.results.Frame;
 import dev.lockstep.results.FrameText;
 import dev.lockstep.results.ReportNumbers;
 import dev.lockstep.results.UndecidedText;
+import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.sweep.RunFigures;
 import java.io.PrintStream;
 import java.util.List;
@@ -89,7 +89,10 @@ public final class SessionReport {
         if (ResourceNoise.showsInterference(run.figures())) {
             out.println("INVALID TIMINGS: other processes were busy");
         }
-        UndecidedText.lines(run.undecided()).forEach(line -> out.println("UNDECIDED: " + line));
+        if (run.status() == CheckStatus.UNDECIDED) {
+            (run.undecided().isEmpty() ? run.causes() : UndecidedText.lines(run.undecided()))
+                    .forEach(line -> out.println("UNDECIDED: " + line));
+        }
         if (thresholdsOf(run).equals(RunThresholds.UNKNOWN)) {
             out.println("thresholds   unknown: none were recorded");
         }
@@ -138,13 +141,11 @@ public final class SessionReport {
     }
 
     private static String checks(RunRow run) {
-        if (!run.held()) {
-            return "failed";
-        }
-        if (run.figures().containsKey(RunLine.UNCHECKED)) {
-            return "not checked";
-        }
-        return run.undecided().isEmpty() ? "passed" : "undecided: " + UndecidedText.names(run.undecided());
+        return switch (run.status()) {
+            case FAILED, PASSED -> run.status().text();
+            case NOT_RUN -> "not checked";
+            case UNDECIDED -> "undecided: " + String.join(", ", run.causes());
+        };
     }
 
     /** Formats scenario parameters on one line. */

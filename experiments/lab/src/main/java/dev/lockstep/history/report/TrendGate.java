@@ -52,7 +52,7 @@ public record TrendGate(List<FailOn> rules, List<String> metrics, boolean areReq
         } else if (trends.stream()
                 .flatMap(trend -> trend.latestRules().stream())
                 .anyMatch(this::covers)) {
-            outcome.summary().verdict(new Banner(Tone.BAD, "FAILED: an alert of the latest period matches --fail-on"));
+            outcome.failed("FAILED: an alert of the latest period matches --fail-on");
         } else if (!isComplete) {
             outcome.withoutVerdict("some runs could not be imported");
         } else if (trends.isEmpty()) {
@@ -64,8 +64,7 @@ public record TrendGate(List<FailOn> rules, List<String> metrics, boolean areReq
                     trends.stream().flatMap(trend -> doubts(trend).stream()).toList();
             doubts.forEach(outcome::undecided);
             if (doubts.isEmpty()) {
-                outcome.summary()
-                        .verdict(new Banner(Tone.GOOD, "passed: no alert of the latest period matches --fail-on"));
+                outcome.passed("passed: no alert of the latest period matches --fail-on");
             }
         }
     }

@@ -16,6 +16,7 @@ import dev.lockstep.page.Prose;
 import dev.lockstep.page.Series;
 import dev.lockstep.results.Outcome;
 import dev.lockstep.results.Summary;
+import dev.lockstep.scenario.Conclusion;
 import dev.lockstep.views.OutcomeJson;
 import dev.lockstep.views.OutcomePage;
 import dev.lockstep.views.OutcomeText;
@@ -76,14 +77,14 @@ class TrendReportTest {
 
     @Test
     void aGatePassesOnlyIfTheLatestPeriodHasTheMeansOfItsRules() {
-        assertThat(status(FailOn.WORSE, point("2026-01-02", Map.of(P99, 1.0)))).isEqualTo(Outcome.Status.PASSED);
-        assertThat(status(FailOn.WORSE, partial(0))).isEqualTo(Outcome.Status.UNDECIDED);
-        assertThat(status(FailOn.ERRORS, partial(0))).isEqualTo(Outcome.Status.PASSED);
+        assertThat(status(FailOn.WORSE, point("2026-01-02", Map.of(P99, 1.0)))).isEqualTo(Conclusion.PASSED);
+        assertThat(status(FailOn.WORSE, partial(0))).isEqualTo(Conclusion.UNDECIDED);
+        assertThat(status(FailOn.ERRORS, partial(0))).isEqualTo(Conclusion.PASSED);
         assertThat(List.of(FailOn.values()))
-                .allSatisfy(rule -> assertThat(status(rule, partial(1))).isEqualTo(Outcome.Status.UNDECIDED));
+                .allSatisfy(rule -> assertThat(status(rule, partial(1))).isEqualTo(Conclusion.UNDECIDED));
     }
 
-    private static Outcome.Status status(FailOn rule, TrendPoint latest) {
+    private static Conclusion status(FailOn rule, TrendPoint latest) {
         Outcome outcome = new Outcome("");
         new TrendGate(List.of(rule), List.of(P99), false).judge(List.of(after(latest)), true, outcome);
         return outcome.status();

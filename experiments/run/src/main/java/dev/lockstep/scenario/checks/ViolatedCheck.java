@@ -13,7 +13,6 @@ import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.Delivery;
 import dev.lockstep.scenario.Deployment;
 import dev.lockstep.scenario.MutualExclusion;
-import dev.lockstep.scenario.NotEnabled;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Violation;
 import java.util.ArrayList;
@@ -79,7 +78,8 @@ public final class ViolatedCheck {
 
     /** Returns whether a run with these outcomes has a check of this name, and has not disabled it. */
     public static boolean isEnabled(String name, List<CheckResult> results) {
-        return results.stream().anyMatch(result -> result.name().equals(name) && !NotEnabled.includes(result.reason()));
+        return results.stream()
+                .anyMatch(result -> result.name().equals(name) && result.kind() != CheckResult.Kind.NOT_ENABLED);
     }
 
     private Optional<CheckResult> result(String name) {

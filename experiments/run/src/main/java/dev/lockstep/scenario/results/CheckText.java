@@ -4,10 +4,12 @@ import com.google.common.base.Strings;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.CheckResult;
+import dev.lockstep.scenario.CheckResult.Kind;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
+import dev.lockstep.scenario.Expectations;
+import dev.lockstep.scenario.Judge;
 import dev.lockstep.scenario.KnownFailure;
-import dev.lockstep.scenario.NotEnabled;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -36,17 +38,7 @@ public final class CheckText {
 
     /** Returns the verdict line of one run. */
     public static String verdict(List<CheckResult> checks) {
-        return switch (CheckStatus.of(checks)) {
-            case FAILED -> FAILED;
-            case UNDECIDED ->
-                checks.stream()
-                        .filter(check -> check.status() == CheckStatus.UNDECIDED)
-                        .map(CheckResult::name)
-                        .distinct()
-                        .collect(Collectors.joining(", ", UNDECIDED, ""));
-            case PASSED -> PASSED;
-            case NOT_RUN -> NOT_RUN;
-        };
+        return Judge.ofChecks(Expectations.DEFAULT, checks).text();
     }
 
     /**
@@ -60,7 +52,10 @@ public final class CheckText {
                 count -> String.format(Locale.ROOT, " in %,d of %,d %s", count, runs.total(), noun);
         return switch (summary.status()) {
             case FAILED -> FAILED + where.apply(runs.failed());
-            case UNDECIDED -> UNDECIDED + "some checks" + where.apply(runs.undecided());
+            case UNDECIDED ->
+                UNDECIDED
+                        + (summary.hasUndecidedCheck() ? "some checks" : "listed faults")
+                        + where.apply(runs.undecided());
             case PASSED ->
                 runs.notRun() == 0
                         ? PASSED + " in all " + noun
@@ -95,7 +90,8 @@ public final class CheckText {
     public static List<String> briefLines(CheckSummary summary) {
         Map<String, CheckSummary.Counts> clean = new LinkedHashMap<>();
         summary.checks().stream()
-                .filter(check -> check.runs().status() == CheckStatus.PASSED && !isKnownFailure(check.name()))
+                .filter(check -> check.runs().status() == CheckStatus.PASSED
+                        && check.kind().isCheck())
                 .forEach(check -> clean.put(check.name(), check.runs()));
         List<String> passed = new ArrayList<>();
         List<String> others = new ArrayList<>();
@@ -134,8 +130,9 @@ public final class CheckText {
 
     /** Returns the row of the checks that no run requested, if there are any. */
     public static Optional<Row> notEnabled(CheckSummary summary) {
-        List<CheckSummary.Total> checks =
-                summary.checks().stream().filter(NotEnabled::inEveryRun).toList();
+        List<CheckSummary.Total> checks = summary.checks().stream()
+                .filter(CheckSummary.Total::isNeverEnabled)
+                .toList();
         String names = checks.stream().map(CheckSummary.Total::name).collect(Collectors.joining(", "));
         String reasons =
                 checks.stream().map(CheckSummary.Total::reason).distinct().collect(Collectors.joining("; "));
@@ -144,11 +141,11 @@ public final class CheckText {
 
     private static List<Row> enabledRows(CheckSummary summary) {
         return summary.checks().stream()
-                .filter(check -> !NotEnabled.inEveryRun(check) && !isSwitchedOff(check))
+                .filter(check -> !check.isNeverEnabled() && check.kind() != Kind.SWITCHED_OFF)
                 .sorted(Comparator.comparing(check -> check.runs().status()))
                 .map(check -> new Row(
                         check.name(),
-                        isKnownFailure(check.name())
+                        check.kind() == Kind.KNOWN_FAILURE
                                 ? occurrences(check.runs())
                                 : outcome(check, summary.runs().total()),
                         examined(check),
@@ -157,8 +154,8 @@ public final class CheckText {
     }
 
     private static String reason(CheckSummary.Total check, CheckSummary summary) {
-        if (!isKnownFailure(check.name()) || check.runs().undecided() == 0) {
-            return check.runs().failed() > 0 || NotEnabled.includes(check.reason()) ? "" : check.reason();
+        if (check.kind().isCheck() || check.runs().undecided() == 0) {
+            return check.runs().failed() > 0 || check.kind() == Kind.NOT_ENABLED ? "" : check.reason();
         }
         String prefix = check.name() + KnownFailure.SWITCHED_OFF;
         String names = summary.checks().stream()
@@ -167,11 +164,6 @@ public final class CheckText {
                 .map(name -> name.substring(prefix.length()))
                 .collect(Collectors.joining(", "));
         return names.isEmpty() ? "" : "it" + KnownFailure.SWITCHED_OFF + names;
-    }
-
-    /** Returns whether an entry names a check that a known failure has switched off. It shares the row of that failure. */
-    private static boolean isSwitchedOff(CheckSummary.Total check) {
-        return isKnownFailure(check.name()) && check.examined() == null;
     }
 
     /**
@@ -199,7 +191,7 @@ public final class CheckText {
                 text.append(String.format(Locale.ROOT, ", %s in %,d", status.text(), runs.with(status)));
             }
         }
-        if (runs.notRun() > 0 && !NotEnabled.includes(check.reason())) {
+        if (runs.notRun() > 0 && check.kind() != Kind.NOT_ENABLED) {
             text.append(String.format(Locale.ROOT, "; not run in %,d more", runs.notRun()));
         }
         return text.toString();
@@ -210,12 +202,8 @@ public final class CheckText {
         return lines(new CheckSummary(
                 summary.runs(),
                 summary.checks().stream()
-                        .filter(check -> isKnownFailure(check.name()))
+                        .filter(check -> !check.kind().isCheck())
                         .toList()));
-    }
-
-    private static boolean isKnownFailure(String check) {
-        return check.startsWith(KnownFailure.PREFIX);
     }
 
     private static String occurrences(CheckSummary.Counts runs) {

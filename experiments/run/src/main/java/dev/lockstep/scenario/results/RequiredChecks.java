@@ -6,8 +6,6 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.CheckSummary.Total;
 import dev.lockstep.scenario.Checks;
-import dev.lockstep.scenario.KnownFailure;
-import dev.lockstep.scenario.NotEnabled;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.checks.ApplicationChecks;
 import java.util.List;
@@ -32,7 +30,7 @@ public record RequiredChecks(Scenario scenario, CheckSummary summary) {
     public Optional<String> whyNoPass() {
         boolean hasChecked = summary.checks().stream()
                 .anyMatch(check -> check.runs().passed() > 0
-                        || (isAboutKnownFailure(check) && check.runs().undecided() > 0));
+                        || (check.kind().isAboutKnownFailure() && check.runs().undecided() > 0));
         return whyNoVerdict().or(() -> hasChecked ? Optional.empty() : Optional.of(CheckText.NOT_RUN));
     }
 
@@ -40,7 +38,7 @@ public record RequiredChecks(Scenario scenario, CheckSummary summary) {
     public static Optional<String> neverDecided(CheckSummary summary, Predicate<Total> isRequired) {
         List<String> names = summary.checks().stream()
                 .filter(check -> check.runs().passed() == 0 && isRequired.test(check))
-                .filter(check -> !isAboutKnownFailure(check) && !metKnownFailure(summary, check))
+                .filter(check -> !check.kind().isAboutKnownFailure() && !metKnownFailure(summary, check))
                 .map(Total::name)
                 .toList();
         return names.isEmpty() ? Optional.empty() : Optional.of("no run decided " + String.join(", ", names));
@@ -52,7 +50,7 @@ public record RequiredChecks(Scenario scenario, CheckSummary summary) {
         boolean isUndecided = check.runs().undecided() > 0 && !passesUnlisted(check);
         return switch (check.name()) {
             case Recovery.NAME -> asked.recovery() != null;
-            case LinearizableClients.NAME -> (asked.linearizability() && !NotEnabled.inEveryRun(check)) || isUndecided;
+            case LinearizableClients.NAME -> (asked.linearizability() && !check.isNeverEnabled()) || isUndecided;
             default -> isUndecided || ApplicationChecks.names(scenario).contains(check.name());
         };
     }
@@ -66,9 +64,5 @@ public record RequiredChecks(Scenario scenario, CheckSummary summary) {
     private static boolean metKnownFailure(CheckSummary summary, Total check) {
         return check.runs().undecided()
                 > summary.runs().failed() + summary.runs().undecided() - summary.knownOnly();
-    }
-
-    private static boolean isAboutKnownFailure(Total check) {
-        return KnownFailure.isNamedIn(check.name(), check.reason());
     }
 }

@@ -15,8 +15,11 @@ public final class Migrations {
     private static final String SCENARIO = "scenario";
 
     /** The steps of {@code lockstep-run}. */
-    public static final List<Migration> RUN =
-            List.of(ofEveryVersion(StoredRevision::stateInRun), ofEveryVersion(Migrations::fillInScenario));
+    public static final List<Migration> RUN = List.of(
+            ofEveryVersion(StoredRevision::stateInRun),
+            ofEveryVersion(Migrations::fillInScenario),
+            ofEveryVersion(file ->
+                    StoredVerdicts.typeResult(file.path("result"), StoredVerdicts.expectations(file.path(SCENARIO)))));
 
     /** The steps of {@code lockstep-capsule}. The check that version 1 lacks takes a run: see {@link UnrecordedCheck}. */
     public static final List<Migration> CAPSULE = List.of(
@@ -33,6 +36,7 @@ public final class Migrations {
             // a hash of the subject, which no other release can compute
             new Migration(3, file -> file.remove("hunted")),
             new Migration(4, Migrations::countNoKnownRuns),
+            ofEveryVersion(file -> StoredVerdicts.typeChecks(file.at("/checks/checks"))),
             ofEveryVersion(StoredRevision::stateInExploration),
             ofEveryVersion(file -> fillInScenario(file.path("subject"))));
 

@@ -1,11 +1,19 @@
 package dev.lockstep.store.migration;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.data.Default;
+import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.CheckResult;
+import dev.lockstep.scenario.Expectations;
+import dev.lockstep.scenario.FaultWindow;
 import dev.lockstep.scenario.FaultWindow.NoEffect;
+import dev.lockstep.scenario.Judge;
+import dev.lockstep.scenario.Verdict;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Gives types to the facts that earlier releases stored only as sentences. The sentences are copied here, because they are part of
@@ -15,6 +23,10 @@ import java.util.List;
 public final class StoredVerdicts {
 
     private static final String EXPECTATIONS = "expectations";
+
+    /** The fields of a result on which its verdict depends. */
+    public static final List<String> FACTS = List.of(EXPECTATIONS, "checks", "faults", "stopped");
+
     private static final String KIND = "kind";
     private static final String REASON = "reason";
     private static final String KNOWN_FAILURE = "known failure ";
@@ -34,14 +46,11 @@ public final class StoredVerdicts {
     private StoredVerdicts() {}
 
     /** Completes the result of a simulated or real run, unless it is of a release that stored the types. */
-    public static void typeResult(JsonNode result, JsonNode scenario) {
+    public static void typeResult(JsonNode result, Expectations expected) {
         if (!(result instanceof ObjectNode fields) || fields.has(EXPECTATIONS)) {
             return;
         }
-        JsonNode watchdog = scenario.at("/checks/watchdog");
-        fields.putObject(EXPECTATIONS)
-                .put("waivesUndecided", waivesUndecided(scenario))
-                .put("requiresProgress", watchdog.asText().matches("\\d.*"));
+        fields.set(EXPECTATIONS, LockstepMapper.json().toTree(expected));
         typeChecks(fields.path("checks"));
         for (JsonNode fault : fields.path("faults")) {
             if (fault.get("noEffect") instanceof ObjectNode why) {
@@ -50,10 +59,38 @@ public final class StoredVerdicts {
         }
     }
 
-    /** Returns whether a stored scenario has {@code checks.undecided: REPORT}. */
-    public static boolean waivesUndecided(JsonNode scenario) {
-        return scenario.at("/checks/undecided").asText().equalsIgnoreCase("REPORT");
+    /** Returns the expectations of a stored scenario, whose protocol may not be loaded. */
+    public static Expectations expectations(JsonNode scenario) {
+        return new Expectations(
+                scenario.at("/checks/undecided").asText().equalsIgnoreCase("REPORT"),
+                scenario.at("/checks/watchdog").asText().matches("\\d.*"));
     }
+
+    /**
+     * Returns the verdict of a stored result without binding its metrics and actions. It is empty if the release stored no
+     * outcomes of checks.
+     *
+     * @param expected those of the scenario, for a result that lacks them
+     */
+    public static Optional<Verdict> verdict(JsonNode result, Expectations expected) {
+        if (result.path("checks").isEmpty()) {
+            return Optional.empty();
+        }
+        ObjectNode fields = JsonNodeFactory.instance.objectNode();
+        FACTS.stream()
+                .filter(result::hasNonNull)
+                .forEach(name -> fields.set(name, result.get(name).deepCopy()));
+        typeResult(fields, expected);
+        Facts facts = LockstepMapper.json().bind(fields, Facts.class);
+        return Optional.of(Judge.ofRun(facts.expectations(), facts.checks(), facts.faults(), facts.stopped()));
+    }
+
+    /** The part of a result on which its verdict depends. */
+    record Facts(
+            Expectations expectations,
+            List<CheckResult> checks,
+            @Default("[]") List<FaultWindow> faults,
+            @Default("TIME_LIMIT") String stopped) {}
 
     /** Completes a list of the outcomes of checks, or of their totals. */
     static void typeChecks(JsonNode checks) {

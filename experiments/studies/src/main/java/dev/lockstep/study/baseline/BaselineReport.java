@@ -8,7 +8,6 @@ import dev.lockstep.bench.SuiteChanges;
 import dev.lockstep.cost.CostComparison;
 import dev.lockstep.cost.CostDifference;
 import dev.lockstep.data.NumberFormats;
-import dev.lockstep.page.Banner;
 import dev.lockstep.page.Facts;
 import dev.lockstep.page.TextWriter;
 import dev.lockstep.page.Tone;
@@ -137,7 +136,7 @@ public final class BaselineReport {
             failures.add("NOT COMPARED: the baseline is of another runtime revision, and the runs differ in "
                     + abbreviated(acrossRevisions()));
         }
-        failures.forEach(text -> outcome.summary().verdict(new Banner(Tone.BAD, text)));
+        failures.forEach(outcome::failed);
         List<String> doubts = doubts();
         if (failures.isEmpty()
                 && (!changes.added().isEmpty() || !changes.removed().isEmpty())) {
@@ -155,7 +154,7 @@ public final class BaselineReport {
                     ? ""
                     : same + " of " + ReportNumbers.counted(simulated, "case") + (simulated == 1 ? " has" : " have")
                             + " unchanged fingerprints; ";
-            outcome.summary().verdict(new Banner(Tone.GOOD, unchanged + "no case is worse"));
+            outcome.passed(unchanged + "no case is worse");
         } else if (failures.isEmpty()) {
             doubts.forEach(outcome::undecided);
         }

@@ -4,10 +4,7 @@ import dev.lockstep.bench.Baseline;
 import dev.lockstep.bench.BaselineCase;
 import dev.lockstep.bench.BaselineRecorder;
 import dev.lockstep.node.Internal;
-import dev.lockstep.page.Banner;
-import dev.lockstep.page.Tone;
 import dev.lockstep.results.Outcome;
-import dev.lockstep.results.Summary;
 import dev.lockstep.results.Wrapping;
 import dev.lockstep.runlog.RunLog;
 import dev.lockstep.study.SweepOutput;
@@ -25,14 +22,14 @@ import java.util.function.BiFunction;
  * The output of a sweep whose runs are also saved as a baseline, unless it is interrupted or does not meet its thresholds.
  *
  * @param place the file or name of the baseline
- * @param save returns the baseline that it saved, or adds to the summary why it saved none
+ * @param save returns the baseline that it saved, or adds to the outcome why it saved none
  */
 @Internal
 public record BaselineSaveOutput(
         SweepOutput shown,
         BaselineRecorder recorder,
         String place,
-        BiFunction<SweepResult, Summary, Optional<Baseline>> save)
+        BiFunction<SweepResult, Outcome, Optional<Baseline>> save)
         implements SweepOutput {
 
     /**
@@ -45,19 +42,19 @@ public record BaselineSaveOutput(
             SweepExecution execution,
             List<String> measures,
             String place,
-            BiFunction<BaselineRecorder, Summary, Baseline> save) {
+            BiFunction<BaselineRecorder, Outcome, Baseline> save) {
         BaselineRecorder recorder = new BaselineRecorder(execution.plan());
-        return new BaselineSaveOutput(new SweepStudy(execution, measures), recorder, place, (result, summary) -> {
+        return new BaselineSaveOutput(new SweepStudy(execution, measures), recorder, place, (result, outcome) -> {
             if (!result.checks().allPassed()) {
-                summary.verdict(notSaved("not all checks passed", place));
+                outcome.failed(notSaved("not all checks passed", place));
                 return Optional.empty();
             }
-            return Optional.of(save.apply(recorder, summary));
+            return Optional.of(save.apply(recorder, outcome));
         });
     }
 
-    private static Banner notSaved(String cause, String place) {
-        return new Banner(Tone.BAD, "BASELINE NOT SAVED, because " + cause + ": " + place);
+    private static String notSaved(String cause, String place) {
+        return "BASELINE NOT SAVED, because " + cause + ": " + place;
     }
 
     @Override
@@ -83,9 +80,9 @@ public record BaselineSaveOutput(
         boolean meetsThresholds =
                 log.thresholds().outcomes().stream().allMatch(threshold -> threshold.isKept() && result.failed() == 0);
         if (result.isComplete() && !meetsThresholds) {
-            outcome.summary().verdict(notSaved("not all thresholds were met", place));
+            outcome.failed(notSaved("not all thresholds were met", place));
         } else if (result.isComplete()) {
-            save.apply(result, outcome.summary())
+            save.apply(result, outcome)
                     .ifPresent(saved -> outcome.summary()
                             .answer(List.of(BaselineReport.gateLine(
                                     saved.cases().stream().map(BaselineCase::gate))))

@@ -6,8 +6,6 @@ import dev.lockstep.calibration.Calibration;
 import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.host.CostModel;
 import dev.lockstep.node.Internal;
-import dev.lockstep.page.Banner;
-import dev.lockstep.page.Tone;
 import dev.lockstep.results.Frame;
 import dev.lockstep.results.Outcome;
 import java.time.Duration;
@@ -44,8 +42,7 @@ public final class CalibrationReport {
             return outcome.reservation(
                     "Other processes competed for the CPU. Calibrate again when the machine is idle.");
         }
-        outcome.summary().verdict(new Banner(Tone.GOOD, "measured the costs on this machine"));
-        return outcome;
+        return outcome.passed("measured the costs on this machine");
     }
 
     private void addCosts(CostModel costs) {

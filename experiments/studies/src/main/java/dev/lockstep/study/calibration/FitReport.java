@@ -3,7 +3,6 @@ package dev.lockstep.study.calibration;
 import dev.lockstep.calibration.fit.FitResult;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.node.Internal;
-import dev.lockstep.page.Banner;
 import dev.lockstep.page.Tone;
 import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.results.Frame;
@@ -72,11 +71,8 @@ public final class FitReport {
                         .flatMap(line -> Wrapping.of(line, INDENT).stream())
                         .toList());
         if (!result.isPoor()) {
-            outcome.summary()
-                    .verdict(new Banner(
-                            Tone.GOOD,
-                            "fitted " + NumberFormats.counted(result.fitted().size(), "point")));
-            return outcome;
+            return outcome.passed(
+                    "fitted " + NumberFormats.counted(result.fitted().size(), "point"));
         }
         FitResult.Point worst = Collections.max(result.fitted(), Comparator.comparingDouble(FitResult.Point::error));
         long missed = result.fitted().stream()

@@ -84,7 +84,7 @@ public final class CapacityReport {
                 .chartOver(Frame.OFFERED, RunFigures.CPU_MAX, RunFigures.CARD_MAX, RunFigures.DISK_MAX);
         outcome.detail("seeds", "Search", tables.seeds());
         if (ofOtherFits.stream().anyMatch(CapacityReport::hasNoLoad)) {
-            outcome.summary().verdict(new Banner(Tone.BAD, NO_LOAD + " with an equally good fit"));
+            outcome.failed(NO_LOAD + " with an equally good fit");
         }
         return outcome;
     }
@@ -125,7 +125,7 @@ public final class CapacityReport {
 
     /** Returns why a search has no capacity, or an empty string. */
     public static String whyNotFound(Saturation found) {
-        return verdict(found).map(Banner::text).orElse("");
+        return withoutLoad(found).or(() -> atLimit(found)).orElse("");
     }
 
     private Outcome empty() {
@@ -142,7 +142,8 @@ public final class CapacityReport {
     }
 
     private void addOne(Outcome outcome, Saturation found) {
-        verdict(found).ifPresent(outcome.summary()::verdict);
+        withoutLoad(found)
+                .ifPresentOrElse(outcome::failed, () -> atLimit(found).ifPresent(text -> warn(outcome, text)));
         List<Fact> facts = Lists.newArrayList(
                 new Fact("capacity", capacity(found)), bounds(), new Fact("limited by", CapacityTables.limits(found)));
         if (!found.curve().isEmpty()) {
@@ -172,8 +173,9 @@ public final class CapacityReport {
     }
 
     private void addGrid(Outcome outcome) {
-        addVerdict(outcome, Tone.BAD, NO_LOAD, CapacityReport::hasNoLoad);
-        addVerdict(outcome, Tone.WARNING, CapacityTables.AT_LIMIT, cell -> cell.sustainsLoad() && cell.rate() == null);
+        inCells(NO_LOAD, CapacityReport::hasNoLoad).ifPresent(outcome::failed);
+        inCells(CapacityTables.AT_LIMIT, cell -> cell.sustainsLoad() && cell.rate() == null)
+                .ifPresent(text -> warn(outcome, text));
         outcome.answer("capacities", tables.capacities()).chart(CapacityTables.PASSES);
         outcome.summary()
                 .answer(Facts.of(
@@ -188,29 +190,31 @@ public final class CapacityReport {
                 .chartOver(Frame.OFFERED, RunFigures.STEADY_P50, RunFigures.STEADY_P99);
     }
 
-    private void addVerdict(Outcome outcome, Tone tone, String text, Predicate<CellCapacity> applies) {
-        long count = cells.stream().filter(applies).count();
-        if (count > 0) {
-            outcome.summary()
-                    .verdict(new Banner(
-                            tone,
-                            text + " in "
-                                    + NumberFormats.countedOf(
-                                            count, plan.cells().size(), "cell")));
-        }
+    private static void warn(Outcome outcome, String text) {
+        outcome.summary().verdict(new Banner(Tone.WARNING, text));
     }
 
-    private static Optional<Banner> verdict(Saturation found) {
-        int seeds = found.seeds().size();
-        return found.seedsWithoutLoad() > 0
-                ? Optional.of(new Banner(
-                        Tone.BAD,
-                        NO_LOAD + " with " + NumberFormats.countedOf(found.seedsWithoutLoad(), seeds, "seed")))
-                : Optional.of(new Banner(
-                                Tone.WARNING,
-                                CapacityTables.AT_LIMIT + " with "
-                                        + NumberFormats.countedOf(found.seedsAtLimit(), seeds, "seed")))
-                        .filter(verdict -> found.seedsAtLimit() > 0);
+    private Optional<String> inCells(String text, Predicate<CellCapacity> applies) {
+        long count = cells.stream().filter(applies).count();
+        return count == 0
+                ? Optional.empty()
+                : Optional.of(text + " in "
+                        + NumberFormats.countedOf(count, plan.cells().size(), "cell"));
+    }
+
+    private static Optional<String> withoutLoad(Saturation found) {
+        return withSeeds(NO_LOAD, found.seedsWithoutLoad(), found);
+    }
+
+    private static Optional<String> atLimit(Saturation found) {
+        return withSeeds(CapacityTables.AT_LIMIT, found.seedsAtLimit(), found);
+    }
+
+    private static Optional<String> withSeeds(String text, long count, Saturation found) {
+        return count == 0
+                ? Optional.empty()
+                : Optional.of(text + " with "
+                        + NumberFormats.countedOf(count, found.seeds().size(), "seed"));
     }
 
     private static boolean hasNoLoad(CellCapacity cell) {

@@ -20,6 +20,8 @@ import dev.lockstep.results.NoteReport;
 import dev.lockstep.results.Outcome;
 import dev.lockstep.results.Report;
 import dev.lockstep.results.Verdicts;
+import dev.lockstep.scenario.CheckStatus;
+import dev.lockstep.scenario.Verdict;
 import dev.lockstep.study.Frames;
 import dev.lockstep.sweep.ArmGrid;
 import dev.lockstep.sweep.Axis;
@@ -136,16 +138,20 @@ public record StoredStudy(StoredComparison stored, List<String> requested, doubl
                                     ? new Banner(Tone.PLAIN, both + ", but their runs are the same")
                                     : new Banner(Tone.WARNING, both + ", so a difference may be the simulator's"));
         }
+        Verdict verdict = stored.verdict();
+        outcome.judged(verdict);
         if (!stored.held()) {
-            outcome.summary().verdict(Verdicts.failed("in the stored runs"));
+            outcome.summary().verdict(new Banner(Tone.BAD, "A CHECK FAILED in the stored runs"));
         } else if (!stored.isComplete()) {
             outcome.undecided("no check failed, but UNDECIDED: a stored sweep is not complete");
         } else if (stored.undecided() > 0) {
-            outcome.undecided("no check failed, but UNDECIDED: some checks in the stored runs", stored.hasOpenRuns());
-        } else if (!stored.checks().allPassed()) {
+            outcome.summary()
+                    .verdict(
+                            new Banner(Tone.WARNING, "no check failed, but UNDECIDED: some checks in the stored runs"));
+        } else if (verdict.status() != CheckStatus.PASSED) {
             outcome.summary().verdict(Verdicts.of(stored.checks(), "stored runs"));
         } else {
-            outcome.summary().verdict(new Banner(Tone.GOOD, "no check failed in the stored runs"));
+            outcome.passed("no check failed in the stored runs");
         }
     }
 

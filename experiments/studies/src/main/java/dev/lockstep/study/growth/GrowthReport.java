@@ -13,7 +13,6 @@ import dev.lockstep.growth.Size;
 import dev.lockstep.growth.Usage;
 import dev.lockstep.network.LinkOrdering;
 import dev.lockstep.node.Internal;
-import dev.lockstep.page.Banner;
 import dev.lockstep.page.Fact;
 import dev.lockstep.page.Facts;
 import dev.lockstep.page.Tone;
@@ -21,6 +20,7 @@ import dev.lockstep.report.setup.Origin;
 import dev.lockstep.results.Frame;
 import dev.lockstep.results.FrameBuilder;
 import dev.lockstep.results.Outcome;
+import dev.lockstep.scenario.Cause;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -207,9 +207,9 @@ public final class GrowthReport {
                 .mapToInt(row -> row.failures() + row.flags().size())
                 .sum();
         if (failures > 0) {
-            outcome.summary().verdict(new Banner(Tone.BAD, text));
+            outcome.failed(text);
             if (rows.stream().mapToInt(GrowthRow::errorsOfChecks).sum() == failures) {
-                outcome.withoutVerdict(Outcome.CHECK_THREW);
+                outcome.because(new Cause.CheckThrew());
             }
         } else if (rows.size() < planned) {
             outcome.interrupted(text);
@@ -218,7 +218,7 @@ public final class GrowthReport {
         } else if (count(Grade.UNDECIDED) > 0) {
             outcome.undecided(text);
         } else {
-            outcome.summary().verdict(new Banner(Tone.GOOD, text));
+            outcome.passed(text);
         }
     }
 

@@ -15,6 +15,7 @@ import dev.lockstep.results.ReportNumbers;
 import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.Comparison;
+import dev.lockstep.scenario.Judge;
 import dev.lockstep.sweep.RealCell;
 import dev.lockstep.threshold.Thresholds;
 import java.util.Arrays;
@@ -44,7 +45,7 @@ public final class PredictionReport {
                     .textOnly(
                             histograms(percentiles(real.latencyHistogram()), percentiles(virtual.latencyHistogram())));
         }
-        Banner verdict = RealReport.verdict(checks(run), run.real());
+        Banner verdict = RealReport.verdict(Judge.ofReal(run.real(), checks(run)), run.real());
         String scope = verdict.tone() == Tone.GOOD ? " in virtual time; nothing was checked on real threads" : "";
         Outcome outcome = new RealOutcome(List.of(cell), thresholds, PredictionReport::checks)
                 .judged(

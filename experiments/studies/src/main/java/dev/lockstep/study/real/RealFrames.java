@@ -134,7 +134,7 @@ public final class RealFrames {
                         result.seed(),
                         metrics,
                         values::get,
-                        isCutShort ? RunValues.INTERRUPTED : RunValues.verdict(result.status()))
+                        isCutShort ? RunValues.INTERRUPTED : RunValues.verdict(result.verdict()))
                 .withCaveat(NoteReport.caveat(result, false));
     }
 

@@ -18,6 +18,7 @@ import dev.lockstep.runlog.RunLog;
 import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.Comparison;
+import dev.lockstep.scenario.Judge;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
@@ -73,6 +74,7 @@ public final class RealOutcome {
         log.addUnchecked(cell, real);
         log.addChecks(
                 new RunLog.RunId(cell, real.seed()),
+                Judge.ofReal(run.real(), checks),
                 checks,
                 both.stream().flatMap(one -> one.undecided().stream()).toList(),
                 both.stream()
@@ -124,7 +126,7 @@ public final class RealOutcome {
                 real.scenario() + " on " + real.hostName(),
                 isSingle ? RealReport.details(first) : detailsOfEach(),
                 isSingle
-                        ? RealReport.verdict(first.checks(), real)
+                        ? RealReport.verdict(first.verdict(), real)
                         : Verdicts.soFar(Verdicts.of(log.checks(), "runs"), isComplete));
         new RealTable(planned, cells, log).addTo(outcome, requested, registry, seeds);
         if (isSingle) {
@@ -159,6 +161,7 @@ public final class RealOutcome {
                         run.getValue().virtual().result()))
                 .toList());
         findings.addTo(outcome, log.thresholds().readTimings());
+        runs.values().forEach(run -> RealReport.unlessStopped(outcome, run.real()));
         ProtocolDifferences.addTo(outcome, log).summary().notes(SweepLines.differences(scenarios));
         cells.forEach(cell -> outcome.summary().notes(cell.notes()));
         return outcome.with(log, ofChecks, findings.undecided());

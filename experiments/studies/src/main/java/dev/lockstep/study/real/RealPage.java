@@ -24,7 +24,7 @@ public final class RealPage {
     @Internal
     public static Page ofStored(Scenario scenario, RealResult result, String command) {
         Report details = RealReport.details(result, null).scenario(RealReport.notReproducible(result), scenario);
-        Outcome outcome = RealReport.alone(result, null, result.checks(), details);
+        Outcome outcome = RealReport.alone(result, null, result.verdict(), details);
         // the table shows only the real run, which therefore stands in for the simulation
         RealCell row =
                 RealCell.of(scenario, new Comparison(result, new Prediction(result.asRunResult(), null)), List.of());

@@ -21,11 +21,13 @@ import dev.lockstep.report.Timeline;
 import dev.lockstep.results.Outcome;
 import dev.lockstep.results.Report;
 import dev.lockstep.results.Verdicts;
-import dev.lockstep.scenario.CheckResult;
+import dev.lockstep.scenario.Cause;
+import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.Comparison;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.Verdict;
 import dev.lockstep.scenario.results.CheckText;
 import dev.lockstep.views.OutcomeText;
 import java.io.PrintStream;
@@ -48,36 +50,47 @@ public final class RealReport {
     /** Prints the results of both runs and their differences. */
     public static void print(Comparison comparison, PrintStream out) {
         Outcome outcome =
-                alone(comparison.real(), comparison.virtual().result(), comparison.checks(), details(comparison));
+                alone(comparison.real(), comparison.virtual().result(), comparison.verdict(), details(comparison));
         outcome.summary().answer(operations(comparison.real()));
         OutcomeText.print(outcome, out);
     }
 
     /** Returns the outcome of a run that is in no log, because it lacks its scenario or its simulation. */
-    static Outcome alone(RealResult real, @Nullable RunResult virtual, List<CheckResult> checks, Report details) {
+    static Outcome alone(RealResult real, @Nullable RunResult virtual, Verdict verdict, Report details) {
         CheckSummary ofReal = CheckSummary.of(real.checks());
         details.section(Report.CHECKS).gap().textOnly(CheckText.lines(ofReal)).pageOnly(() -> Verdicts.table(ofReal));
         Outcome outcome = new Outcome(real.scenario() + " on " + real.hostName(), details).ofOneRun();
         RealFindings findings = new RealFindings(List.of(new RealFindings.Run("", real, virtual)));
         findings.addTo(outcome, false);
-        outcome.summary()
-                .verdict(verdict(checks, real))
+        unlessStopped(outcome.judged(verdict), real)
+                .summary()
+                .verdict(verdict(verdict, real))
                 .undecided(findings.undecided())
                 .notes(RealWindow.notes(real.asRunResult()));
         return outcome;
     }
 
     /** Returns the verdict of the checks of one run. A run that was interrupted has not passed. */
-    static Banner verdict(List<CheckResult> checks, RealResult real) {
-        Banner verdict = Verdicts.of(checks);
-        return real.stopped().equals("STOPPED") && verdict.tone() != Tone.BAD
+    static Banner verdict(Verdict verdict, RealResult real) {
+        return isStopped(real) && verdict.status() != CheckStatus.FAILED
                 ? new Banner(
                         Tone.WARNING,
                         String.format(
                                 Locale.ROOT,
                                 "no verdict: interrupted after %.1f s, in which no check failed",
                                 real.seconds()))
-                : verdict;
+                : Verdicts.of(verdict);
+    }
+
+    /** Keeps an outcome from passing if its run was stopped early. */
+    static Outcome unlessStopped(Outcome outcome, RealResult real) {
+        return isStopped(real)
+                ? outcome.because(new Cause.Waived(new Cause.Interrupted("the run was stopped early")))
+                : outcome;
+    }
+
+    private static boolean isStopped(RealResult real) {
+        return real.stopped().equals("STOPPED");
     }
 
     /** Returns the line that counts the operations after the warm-up by outcome, if there were any. */

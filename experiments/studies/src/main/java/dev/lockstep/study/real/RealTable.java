@@ -15,7 +15,6 @@ import dev.lockstep.results.RunLogReport;
 import dev.lockstep.results.Summary;
 import dev.lockstep.runlog.RunLog;
 import dev.lockstep.runlog.RunValues;
-import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.Comparison;
 import dev.lockstep.scenario.MetricSelection;
 import dev.lockstep.scenario.RealResult;
@@ -122,7 +121,7 @@ final class RealTable {
         for (RealCell cell : cells) {
             for (Comparison run : cell.runs()) {
                 String verdict = RunValues.verdict(
-                        CheckStatus.of(run.checks()),
+                        run.verdict(),
                         run.real().whyInvalid().isPresent(),
                         log.thresholds().ofUnwatched(run.real().asRunResult()));
                 runs.add(new RealFrames.Run(

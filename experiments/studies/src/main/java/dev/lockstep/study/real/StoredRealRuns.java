@@ -13,9 +13,13 @@ import dev.lockstep.results.NoteReport;
 import dev.lockstep.runlog.RunValues;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.Comparison;
+import dev.lockstep.scenario.Expectations;
+import dev.lockstep.scenario.Judge;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.Verdict;
 import dev.lockstep.scenario.notes.RunNote;
 import dev.lockstep.scenario.syntax.FormatHeader;
+import dev.lockstep.store.migration.StoredVerdicts;
 import dev.lockstep.sweep.Cell;
 import dev.lockstep.threshold.RunThreshold;
 import java.io.IOException;
@@ -88,8 +92,7 @@ public final class StoredRealRuns {
 
     private Frame withProblems(Frame table) {
         long open = runs.stream()
-                .filter(run ->
-                        !run.verdict().isEmpty() || CheckStatus.of(run.both().checks()) != CheckStatus.PASSED)
+                .filter(run -> !run.verdict().isEmpty() || run.both().verdict().status() != CheckStatus.PASSED)
                 .count();
         List<String> problems = new ArrayList<>();
         if (runs.size() < plannedRuns) {
@@ -147,15 +150,20 @@ public final class StoredRealRuns {
         plannedRuns = file.path(PLANNED_RUNS).asLong();
         ObjectNode fields = ((ObjectNode) file).retain("real", "virtual");
         // no table shows the actions, and only the protocol knows their types
-        List.of("/real", "/virtual/result")
-                .forEach(result -> fields.withObject(result).putArray("administration"));
+        for (String result : List.of("/real", "/virtual/result")) {
+            fields.withObject(result).putArray("administration");
+            // a table marks a run whether or not its scenario waives the verdict
+            StoredVerdicts.typeResult(fields.at(result), Expectations.DEFAULT);
+        }
         Comparison both = LockstepMapper.json().bind(fields, Comparison.class);
-        CheckStatus status = CheckStatus.of(both.checks());
-        boolean isOpen = status != CheckStatus.FAILED && thresholds.stream().anyMatch(one -> one.met() == null);
-        String verdict = RunValues.verdict(
-                isOpen ? CheckStatus.UNDECIDED : status,
-                both.real().whyInvalid().isPresent(),
-                thresholds);
+        Verdict judged = Judge.withThresholds(
+                both.verdict(),
+                List.of(),
+                thresholds.stream()
+                        .filter(one -> one.met() == null)
+                        .map(RunThreshold::threshold)
+                        .toList());
+        String verdict = RunValues.verdict(judged, both.real().whyInvalid().isPresent(), thresholds);
         String caveat = NoteReport.caveat(both.real().asRunResultWithout(RunNote.Kind.INVALID_TIMINGS), false);
         boolean isInterrupted =
                 verdict.isEmpty() && (isCutShort || both.real().stopped().equals("STOPPED"));

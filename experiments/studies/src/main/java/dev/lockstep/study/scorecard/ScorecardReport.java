@@ -8,7 +8,6 @@ import dev.lockstep.results.Frame;
 import dev.lockstep.results.FrameBuilder;
 import dev.lockstep.results.Outcome;
 import dev.lockstep.results.ReportNumbers;
-import dev.lockstep.results.Verdicts;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.Scenario;
@@ -80,7 +79,7 @@ public final class ScorecardReport {
                 .fingerprint(result.fingerprint());
         // the measured run on real threads has no checks, but a node can fail in it
         if (!result.failures().isEmpty() && checks.status() != CheckStatus.FAILED) {
-            outcome.summary().verdict(Verdicts.failed("on real threads"));
+            outcome.failed("A CHECK FAILED on real threads");
         }
         new ScorecardTable(result).addTo(outcome, result.notes());
         addCharts(outcome);

@@ -15,7 +15,6 @@ import dev.lockstep.bench.Spawning;
 import dev.lockstep.data.ExtendedObject;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.node.Internal;
-import dev.lockstep.page.Banner;
 import dev.lockstep.page.Fact;
 import dev.lockstep.page.Facts;
 import dev.lockstep.page.Preformatted;
@@ -68,7 +67,7 @@ public record BenchReport(BenchSuite suite, SweepResult result, BenchGrades grad
     public Outcome outcome(
             List<String> measures, LongRuns longRuns, List<Advice> recommendations, Map<String, Spawning> spawning) {
         Outcome outcome = new Outcome("Benchmark", new Report("Grades", "Recommendations")).gatedByBounds();
-        outcome.summary().verdict(verdict());
+        addVerdict(outcome);
         leaks().ifPresent(outcome::undecided);
         rows().forEach(row -> grades.whyUndecided(row).ifPresent(why -> outcome.undecided(why + " in " + name(row))));
         addGrades(outcome);
@@ -294,15 +293,14 @@ public record BenchReport(BenchSuite suite, SweepResult result, BenchGrades grad
         return csv.toString();
     }
 
-    private Banner verdict() {
+    private void addVerdict(Outcome outcome) {
         long missed = count(Grade.MISSED);
-        return missed == 0
-                ? new Banner(
-                        Tone.GOOD, "every case " + (result.isComplete() ? "" : "so far ") + "meets its critical bounds")
-                : new Banner(
-                        Tone.BAD,
-                        missed + " of " + ReportNumbers.counted(rows().size(), "case")
-                                + (rows().size() == 1 ? " MISSED its" : " MISSED their") + " critical bounds");
+        if (missed == 0) {
+            outcome.passed("every case " + (result.isComplete() ? "" : "so far ") + "meets its critical bounds");
+        } else {
+            outcome.failed(missed + " of " + ReportNumbers.counted(rows().size(), "case")
+                    + (rows().size() == 1 ? " MISSED its" : " MISSED their") + " critical bounds");
+        }
     }
 
     private Optional<String> leaks() {

@@ -14,7 +14,6 @@ import dev.lockstep.results.NamedTable;
 import dev.lockstep.results.Outcome;
 import dev.lockstep.runlog.RunValues;
 import dev.lockstep.scenario.RunResult;
-import dev.lockstep.scenario.results.OpenRuns;
 import dev.lockstep.study.Frames;
 import dev.lockstep.sweep.CellResult;
 import dev.lockstep.sweep.CellSample;
@@ -77,10 +76,7 @@ final class SeedTables {
             example = result;
         }
         if (first.runs().size() < maxKept) {
-            first.add(
-                    run.cell(),
-                    result,
-                    RunValues.verdict(OpenRuns.status(run.cell().scenario(), result)));
+            first.add(run.cell(), result, RunValues.verdict(result.verdict()));
         }
         CellSample.valuesOf(run).forEach((name, value) -> include(name, new Sample(result.seed(), value)));
     }

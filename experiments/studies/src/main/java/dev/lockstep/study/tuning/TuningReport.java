@@ -111,7 +111,7 @@ public final class TuningReport {
         }
         Verification heldOut = tuning.verification();
         if (!tuning.keepsBounds()) {
-            outcome.summary().verdict(new Banner(Tone.BAD, unmetBounds()));
+            outcome.failed(unmetBounds());
         } else if (tuning.held()
                 && heldOut != null
                 && !heldOut.isConfirmed()

@@ -10,6 +10,7 @@ import dev.lockstep.saturation.CellCapacity;
 import dev.lockstep.saturation.Saturation;
 import dev.lockstep.saturation.SaturationPlan;
 import dev.lockstep.saturation.SeedSaturation;
+import dev.lockstep.scenario.Conclusion;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.sweep.Axis;
@@ -41,7 +42,7 @@ class InterruptedCapacityTest {
                         grid, plan, List.of(new CellCapacity(second, found)), new RunLog(grid.cells()))
                 .interrupted(List.of());
 
-        assertThat(outcome.status()).isEqualTo(Outcome.Status.INTERRUPTED);
+        assertThat(outcome.status()).isEqualTo(Conclusion.INTERRUPTED);
         assertThat(OutcomePage.of(outcome, "").toString()).contains("interrupted: 1 of 2 cells", "above 1,000,000");
         Frame table = outcome.savedTable();
         assertThat(table.problems()).contains("interrupted: 1 of 2 cells");
@@ -67,7 +68,7 @@ class InterruptedCapacityTest {
                 .interrupted(List.of(new Bracket(new SeedSaturation(1, 2_000.0, 4_000.0, plan.bounds(), 3), true)));
         ByteArrayOutputStream text = new ByteArrayOutputStream();
         OutcomeText.print(outcome, new PrintStream(text, true, StandardCharsets.UTF_8));
-        assertThat(outcome.status()).isEqualTo(Outcome.Status.INTERRUPTED);
+        assertThat(outcome.status()).isEqualTo(Conclusion.INTERRUPTED);
         assertThat(text.toString(StandardCharsets.UTF_8))
                 .containsPattern("1 +2,000 +4,000 +3 +latency.p99<1s +interrupted +short runs, not confirmed")
                 .doesNotContain("capacity");

@@ -1,0 +1,141 @@
+package dev.lockstep.scenario;
+
+import dev.lockstep.fault.Faults;
+import dev.lockstep.measure.OperationCounts;
+import dev.lockstep.node.Internal;
+import dev.lockstep.scenario.checks.ViolatedCheck;
+import dev.lockstep.workload.Phases;
+import dev.lockstep.workload.Script;
+import dev.lockstep.workload.Workloads;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+
+/**
+ * Tests whether a scenario that once failed shows that its bug is fixed. The absence of the violation is not enough: an edit can also
+ * leave the check that had failed with nothing to examine.
+ */
+public final class Regression {
+
+    private static final Duration EXTENSION = Duration.ofSeconds(30);
+    private static final double LIGHT_LOAD_PER_SECOND = 1;
+
+    private final Violation violation;
+    private final BiFunction<Scenario, List<CheckResult>, ViolatedCheck> checkIn;
+    private final ProgressListener progress;
+
+    /**
+     * Creates the test of one violation.
+     *
+     * @param checkIn finds the check that had failed among the outcomes of a new run
+     */
+    @Internal
+    public Regression(
+            Violation violation,
+            BiFunction<Scenario, List<CheckResult>, ViolatedCheck> checkIn,
+            ProgressListener progress) {
+        this.violation = violation;
+        this.checkIn = checkIn;
+        this.progress = progress;
+    }
+
+    /**
+     * Returns the verdict of a regression test. It passes if the check that had failed now passes, and no other fails or is undecided.
+     * The run is repeated for 30 s longer if that check examined nothing, or if a fault lasts, which then heals.
+     *
+     * @param result the result of the scenario with the seed that had failed
+     * @param check the check that had failed, such as {@code raft-safety}
+     * @param property the name of its violation, such as {@code log-matching}, which may be that of the check
+     */
+    public static Verdict verdict(Scenario scenario, RunResult result, String check, String property) {
+        return verdict(scenario, result, List.of(check), property);
+    }
+
+    /** Like {@link #verdict(Scenario, RunResult, String, String)}, for a failure that no check found, such as an exception. */
+    public static Verdict verdict(Scenario scenario, RunResult result) {
+        return verdict(scenario, result, List.of(), "");
+    }
+
+    private static Verdict verdict(Scenario scenario, RunResult result, List<String> checks, String property) {
+        // servers without clients may have no check that could pass
+        boolean mayPassNone = scenario.clients() == 0 && checks.isEmpty();
+        // correct code may serve no client while a fault lasts
+        boolean needsHealing = result.held()
+                && !mayPassNone
+                && scenario.faults().flattened().anyMatch(fault -> fault.window() == null && fault.isHealed());
+        Scenario judged = needsHealing ? healed(scenario) : scenario;
+        RunResult run = needsHealing ? Runner.run(judged, result.seed()) : result;
+        // a fix may remove the role or the event that a fault waits for
+        Verdict ofChecks = Judge.ofChecks(Expectations.DEFAULT, run.checks());
+        if (ofChecks.status() == CheckStatus.FAILED || ofChecks.status() == CheckStatus.UNDECIDED) {
+            return ofChecks;
+        } else if (checks.isEmpty()) {
+            return mayPassNone ? Judge.ofFix(null) : ofChecks;
+        }
+        Violation violation = new Violation(property, "", 0, 0, -1);
+        return Judge.ofFix(new Regression(
+                        violation,
+                        (rerun, outcomes) -> new ViolatedCheck(rerun, violation, checks, outcomes),
+                        ProgressListener.NONE)
+                .whyNotShown(judged, run)
+                .orElse(null));
+    }
+
+    private static Scenario healed(Scenario scenario) {
+        return scenario.toBuilder()
+                .fault(Faults.at(scenario.duration()).heal())
+                .duration(scenario.duration().plus(EXTENSION))
+                .build();
+    }
+
+    /** Returns why a run without a violation says nothing about the bug. It is empty if the check that had failed now passes. */
+    @Internal
+    public Optional<String> whyNotShown(Scenario scenario, RunResult result) {
+        ViolatedCheck check = checkIn.apply(scenario, result.checks());
+        return check.whyUndecided().filter(_ -> !(sawTooLittle(check, result) && showsFix(scenario, check, result)));
+    }
+
+    /** A cluster that does not recover may shrink to a run in which even a correct system serves nothing. */
+    private boolean sawTooLittle(ViolatedCheck check, RunResult result) {
+        return check.examinedNothing()
+                || (violation.facts().rule().equals("not-recovered")
+                        && result.operations().succeeded() == 0);
+    }
+
+    /**
+     * A fix can remove all that the check examined in a shrunk run, such as a premature declaration of death. The absence is no
+     * pass by itself, because a system that does nothing shows it too.
+     */
+    private boolean showsFix(Scenario scenario, ViolatedCheck check, RunResult result) {
+        OperationCounts operations = result.operations();
+        if (check.isWait() && operations.invoked() > 0 && operations.succeeded() == operations.invoked()) {
+            return true;
+        }
+        Scenario longer = scenario.frozen().toBuilder()
+                .duration(scenario.duration().plus(EXTENSION))
+                .unvalidated();
+        RunResult repeat = Runner.prepare(longer, result.seed()).likelyToFail().execute(progress);
+        // A shrunk script leaves the cluster idle. A load can also hide a bug, so the idle run must not fail first.
+        if (repeat.held()
+                && checkIn.apply(longer, repeat.checks()).examinedNothing()
+                && longer.clients() > 0
+                && longer.workload() instanceof Script script) {
+            longer = longer.toBuilder()
+                    .workload(withLightLoad(script, scenario.duration()))
+                    .unvalidated();
+            repeat = Runner.prepare(longer, result.seed()).likelyToFail().execute(progress);
+        }
+        return repeat.held()
+                && checkIn.apply(longer, repeat.checks()).whyUndecided().isEmpty();
+    }
+
+    /** Returns the operations of a script that precede a time, and a light load from then on. */
+    private static Phases withLightLoad(Script script, Duration from) {
+        Script before = new Script(script.operations().stream()
+                .filter(operation -> operation.at().compareTo(from) < 0)
+                .toList());
+        return new Phases(
+                List.of(before, Workloads.openLoop(LIGHT_LOAD_PER_SECOND).startingAt(from)));
+    }
+}
