@@ -337,7 +337,7 @@ public final class ReportFiles {
     }
 
     /** Like {@link #attempt(Path, Runnable)}, for a step that several files need. */
-    boolean attempt(List<Path> files, Runnable step) {
+    public boolean attempt(List<Path> files, Runnable step) {
         if (failed.containsAll(files)) {
             return false;
         }

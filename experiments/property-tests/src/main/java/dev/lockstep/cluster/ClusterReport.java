@@ -2,22 +2,24 @@ package dev.lockstep.cluster;
 
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.measure.LinearizableClients;
+import dev.lockstep.scenario.Cause;
 import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckStatus;
+import dev.lockstep.scenario.Expectations;
 import dev.lockstep.scenario.FaultWindow;
+import dev.lockstep.scenario.Judge;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.Verdict;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.scenario.checks.ApplicationChecks;
 import dev.lockstep.scenario.results.EndedRun;
-import dev.lockstep.scenario.results.OpenRuns;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.story.Recording;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.LongSupplier;
 
 /** Formats the failure reports and warnings of finished clusters. */
 final class ClusterReport {
@@ -59,20 +61,20 @@ final class ClusterReport {
                 Capsule.ASSERTION, summary, result.events(), cluster.now().toNanos(), -1);
     }
 
-    /**
-     * Describes an undecided check that fails the test: an invariant of the application, or the linearizability of its responses.
-     * The checks of liveness do not, because a test ends where it chooses, often during an outage.
-     */
-    static Optional<String> undecidedSafety(Scenario scenario, List<CheckResult> checks, LongSupplier succeeded) {
-        List<String> required = ApplicationChecks.names(scenario);
-        return checks.stream()
-                .filter(check -> check.name().equals(LinearizableClients.NAME)
-                        ? OpenRuns.includes(scenario, List.of(check))
-                                && check.status() == CheckStatus.UNDECIDED
-                                && succeeded.getAsLong() > 0
-                        : required.contains(check.name()) && check.status() != CheckStatus.PASSED)
-                .map(check -> check.name() + " is undecided: " + check.reason())
-                .findFirst();
+    /** Describes why a test fails although no check has. */
+    static Optional<String> whyOpen(Scenario scenario, EndedRun ended) {
+        Verdict verdict = Judge.ofSteps(
+                Expectations.of(scenario.checks()),
+                ended.verdict(),
+                ended.checks(),
+                ApplicationChecks.names(scenario),
+                ended.operations());
+        return verdict.causes().stream()
+                .filter(cause -> verdict.isOpen() && !(cause instanceof Cause.Waived))
+                .findFirst()
+                .map(cause -> cause instanceof Cause.NothingSucceeded
+                        ? cause.text() + ". Heal the cluster and await one, or set checks.undecided to REPORT"
+                        : cause.text());
     }
 
     /** Returns the caveats of a passing run: undecided checks, and faults and rules that had no effect. */
@@ -80,12 +82,13 @@ final class ClusterReport {
         EndedRun ended = cluster.end();
         List<String> lines = new ArrayList<>();
         for (CheckResult check : ended.checks()) {
-            boolean hasNoHistory = check.name().equals(LinearizableClients.NAME) && ended.invoked() == 0;
+            boolean hasNoHistory = check.name().equals(LinearizableClients.NAME)
+                    && ended.operations().invoked() == 0;
             if (check.status() == CheckStatus.UNDECIDED && !hasNoHistory) {
                 lines.add(check.name() + " is undecided: " + check.reason());
             }
         }
-        if (ended.status() == CheckStatus.NOT_RUN) {
+        if (ended.verdict().status() == CheckStatus.NOT_RUN) {
             lines.add("no check of the protocol examined anything");
         }
         for (FaultWindow fault : ended.faults()) {

@@ -487,13 +487,10 @@ public final class TestCluster implements KeyValueClient, AutoCloseable {
 
     /** Ends the run, and returns the error that must fail the test, if any. */
     Optional<AssertionError> failure() {
-        if (end().status() != CheckStatus.FAILED) {
+        if (end().verdict().status() != CheckStatus.FAILED) {
             Scenario scenario = run.run().scenario();
             return rules.unknownKind(scenario.protocol())
-                    .or(() -> ClusterReport.undecidedSafety(
-                            scenario,
-                            end().checks(),
-                            () -> result().operations().succeeded()))
+                    .or(() -> ClusterReport.whyOpen(scenario, end()))
                     .map(this::error);
         }
         InvariantViolation thrown = run.violation();

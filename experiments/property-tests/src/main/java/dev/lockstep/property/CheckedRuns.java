@@ -1,12 +1,14 @@
 package dev.lockstep.property;
 
 import dev.lockstep.data.NumberFormats;
+import dev.lockstep.scenario.Cause;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.CheckSummary.Total;
-import dev.lockstep.scenario.KnownFailure;
+import dev.lockstep.scenario.Conclusion;
+import dev.lockstep.scenario.Judge;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.Verdict;
 import dev.lockstep.scenario.results.CheckText;
-import dev.lockstep.scenario.results.OpenRuns;
 import dev.lockstep.scenario.results.RequiredChecks;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,12 +22,16 @@ record CheckedRuns(Scenario scenario, CheckSummary summary) {
 
     /** Throws an {@link AssertionError} if no check ever passed, if one that is enabled never did, or if too many runs are undecided. */
     void requireDecided() {
-        new RequiredChecks(scenario, summary).whyNoPass().ifPresent(problem -> {
-            throw failure(title() + problem, summary);
-        });
-        long open = OpenRuns.count(scenario, summary);
-        if (!OpenRuns.areTolerated(open, summary.runs().total())) {
-            throw failure(title() + "UNDECIDED in " + open + ", and only one run in twenty is tolerated", summary);
+        RequiredChecks required = new RequiredChecks(scenario, summary);
+        Verdict verdict = required.verdict(false);
+        if (verdict.conclusion() == Conclusion.NO_VERDICT) {
+            throw failure(title() + Judge.whyNoVerdict(verdict), summary);
+        } else if (!required.hasChecked()) {
+            throw failure(title() + new Cause.NothingExamined().text(), summary);
+        } else if (verdict.isOpen()) {
+            throw failure(
+                    title() + verdict.causes().getFirst().text() + ", and only one run in twenty is tolerated",
+                    summary);
         }
     }
 
@@ -39,7 +45,7 @@ record CheckedRuns(Scenario scenario, CheckSummary summary) {
                 .collect(Collectors.joining(", ", title() + "no check failed; passed: ", "")));
 
         summary.checks().stream()
-                .filter(check -> !check.name().startsWith(KnownFailure.PREFIX))
+                .filter(check -> check.kind().isCheck())
                 .filter(check -> (required.isEnabled(check) || check.runs().undecided() > 0)
                         && check.runs().passed() < check.runs().total())
                 .forEach(check -> lines.add(String.format(
@@ -63,7 +69,10 @@ record CheckedRuns(Scenario scenario, CheckSummary summary) {
 
     /** Returns the failure of a test in which one of the required checks passed in no run. */
     static Optional<AssertionError> undecided(String title, CheckSummary summary, Predicate<Total> isRequired) {
-        return RequiredChecks.neverDecided(summary, isRequired).map(problem -> failure(title + problem, summary));
+        List<String> names = RequiredChecks.neverPassed(summary, isRequired);
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of(failure(title + new Cause.NeverDecided(names).text(), summary));
     }
 
     static AssertionError failure(String problem, CheckSummary summary) {

@@ -36,18 +36,6 @@ import org.jspecify.annotations.Nullable;
 @Internal
 public final class Outcome {
 
-    /** What an exploration amounts to. */
-    public enum Status {
-        PASSED,
-        WAIVED,
-        UNDECIDED,
-        FAILED,
-        NO_VERDICT,
-        INTERRUPTED
-    }
-
-    public static final String CHECK_THREW = new Cause.CheckThrew().text();
-
     private final Summary summary = new Summary();
     private final String title;
     private final Supplier<Report> details;

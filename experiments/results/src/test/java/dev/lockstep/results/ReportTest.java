@@ -7,6 +7,7 @@ import dev.lockstep.page.Fact;
 import dev.lockstep.page.Facts;
 import dev.lockstep.page.Preformatted;
 import dev.lockstep.page.Section;
+import dev.lockstep.page.Tone;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -15,7 +16,7 @@ class ReportTest {
     @Test
     void aPageBeginsWithTheSummaryOmitsEmptySectionsAndEndsWithTheCost() {
         TextTable table = new TextTable().text("name").row("a");
-        Banner verdict = Verdicts.failed("");
+        Banner verdict = new Banner(Tone.BAD, "A CHECK FAILED");
         Facts cost = Facts.of(new Fact("time", "1 s"));
         Report report = new Report("Result")
                 .section("Names")

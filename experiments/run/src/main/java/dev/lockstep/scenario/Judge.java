@@ -1,6 +1,8 @@
 package dev.lockstep.scenario;
 
 import dev.lockstep.check.FailedCode;
+import dev.lockstep.measure.LinearizableClients;
+import dev.lockstep.measure.OperationCounts;
 import dev.lockstep.measure.Watchdog;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.CheckResult.Kind;
@@ -121,6 +123,39 @@ public final class Judge {
 
     private static Cause unlessWaived(Expectations expected, Cause cause) {
         return expected.waivesUndecided() ? new Cause.Waived(cause) : cause;
+    }
+
+    /**
+     * Returns the verdict of a step test. It ends where it chooses, often during an outage, so the checks of liveness need not be
+     * decided. Some operation must succeed instead, unless the test invokes none.
+     *
+     * @param run the verdict of its run
+     * @param required the invariants that its scenario adds, which must pass
+     */
+    public static Verdict ofSteps(
+            Expectations expected,
+            Verdict run,
+            List<CheckResult> checks,
+            List<String> required,
+            OperationCounts operations) {
+        if (run.status() == CheckStatus.FAILED) {
+            return run;
+        }
+        List<Cause> causes = new ArrayList<>();
+        checks.stream()
+                .filter(check -> required.contains(check.name()) && check.status() != CheckStatus.PASSED)
+                .forEach(check -> causes.add(new Cause.CheckUndecided(check.name(), check.reason())));
+        if (operations.invoked() > 0 && operations.succeeded() == 0) {
+            causes.add(unlessWaived(expected, new Cause.NothingSucceeded(operations.invoked())));
+        }
+        for (Cause cause : run.causes()) {
+            boolean isRequired = cause instanceof Cause.FaultNeverHappened
+                    || (cause instanceof Cause.CheckUndecided open
+                            && open.check().equals(LinearizableClients.NAME)
+                            && operations.succeeded() > 0);
+            causes.add(isRequired ? cause : new Cause.Waived(cause.unwaived()));
+        }
+        return weigh(causes, run.status() == CheckStatus.PASSED);
     }
 
     // Replays

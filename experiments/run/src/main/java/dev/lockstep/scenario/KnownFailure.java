@@ -3,7 +3,6 @@ package dev.lockstep.scenario;
 import dev.lockstep.check.FailedCode;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.ExternalSystem;
-import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
@@ -64,21 +63,6 @@ public record KnownFailure(
                 && Pattern.compile(message, Pattern.DOTALL)
                         .matcher(textOf(violation))
                         .find();
-    }
-
-    /** Returns whether the outcome of a check counts a known failure, or gives one as its reason. */
-    @Internal
-    public static boolean isNamedIn(String check, String reason) {
-        return check.startsWith(PREFIX) || reason.startsWith(PREFIX);
-    }
-
-    /** Returns whether a run is undecided, and only because of known failures. */
-    @Internal
-    public static boolean explains(List<CheckResult> run) {
-        return CheckStatus.of(run) == CheckStatus.UNDECIDED
-                && run.stream()
-                        .filter(check -> check.status() == CheckStatus.UNDECIDED)
-                        .allMatch(check -> isNamedIn(check.name(), check.reason()));
     }
 
     /** Returns the text in which a message is sought. The log lines and stacks that a violation quotes may be unrelated, and do not count. */

@@ -1,7 +1,6 @@
 package dev.lockstep.scenario;
 
 import dev.lockstep.node.Internal;
-import java.util.Arrays;
 
 /** The reasons for which a check does not run although nothing is wrong: the scenario does not request it. */
 @Internal
@@ -26,15 +25,5 @@ public enum NotEnabled {
     /** Returns the {@link CheckResult#reason}. */
     public String reason() {
         return reason;
-    }
-
-    /** Returns whether a check ran in no run, because none requested it. */
-    public static boolean inEveryRun(CheckSummary.Total check) {
-        return check.runs().status() == CheckStatus.NOT_RUN && includes(check.reason());
-    }
-
-    /** Returns whether this is one of the reasons. */
-    public static boolean includes(String reason) {
-        return Arrays.stream(values()).anyMatch(known -> known.reason.equals(reason));
     }
 }

@@ -11,6 +11,8 @@ import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.Deployment;
+import dev.lockstep.scenario.Expectations;
+import dev.lockstep.scenario.Judge;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.store.Capsule;
 import java.time.Duration;
@@ -166,6 +168,6 @@ public final class ResultAccumulator {
         List<String> names = invariants.stream().map(Invariant::name).toList();
         List<CheckResult> theirs =
                 listed.stream().filter(check -> names.contains(check.name())).toList();
-        return CheckStatus.of(theirs) == CheckStatus.PASSED;
+        return Judge.ofChecks(Expectations.DEFAULT, theirs).status() == CheckStatus.PASSED;
     }
 }

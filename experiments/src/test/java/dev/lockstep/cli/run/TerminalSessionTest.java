@@ -54,12 +54,13 @@ class TerminalSessionTest {
 
     private TerminalSession session(String... thresholds) {
         PrintStream out = new PrintStream(printed, true, StandardCharsets.UTF_8);
+        CommandSession session = new CommandSession(new Terminal(out, out));
         return new TerminalSession(
-                new CommandSession(new Terminal(out, out)),
+                session,
                 SCENARIO,
                 null,
                 Seeds.parse("1"),
-                new RunArtifacts(null, Recorder.none(), List.of(), out),
+                new RunArtifacts(null, Recorder.none(), List.of(), out, session.reports()),
                 Thresholds.parse(List.of(thresholds), MetricRegistry.common()));
     }
 

@@ -16,7 +16,6 @@ import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.data.Suggestions;
 import dev.lockstep.explore.ExploredCode;
-import dev.lockstep.explore.Hunt;
 import dev.lockstep.explore.HuntFile;
 import dev.lockstep.explore.HuntPlan;
 import dev.lockstep.explore.Pins;
@@ -25,16 +24,18 @@ import dev.lockstep.explore.StrategyName;
 import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.results.Outcome;
-import dev.lockstep.results.Outcome.Status;
 import dev.lockstep.scenario.Catalog;
 import dev.lockstep.scenario.CatalogEntry;
-import dev.lockstep.scenario.CheckStatus;
+import dev.lockstep.scenario.Cause;
 import dev.lockstep.scenario.CheckSummary;
+import dev.lockstep.scenario.Conclusion;
+import dev.lockstep.scenario.Expectations;
+import dev.lockstep.scenario.Judge;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.scenario.Verdict;
 import dev.lockstep.scenario.progress.ConsoleProgress;
-import dev.lockstep.scenario.results.OpenRuns;
 import dev.lockstep.scenario.results.RequiredChecks;
 import dev.lockstep.scenario.syntax.TimeOverflow;
 import dev.lockstep.store.Arguments;
@@ -191,60 +192,32 @@ public final class ExploreCommand extends Subcommand {
                 .ifPresent(excluded -> outcome.fields(Map.of("excluded", excluded))
                         .summary()
                         .answer(List.of("excluded     " + excluded)));
-        CheckSummary checks = report.hunt().checks();
-        Status status = session.isInterrupted() ? Status.INTERRUPTED : status(plan, report.hunt(), isStrict);
-        outcome.fields(Map.of("status", status));
+        // a shard without seeds has nothing to decide
+        if (plan.runs() > 0) {
+            outcome.judged(new RequiredChecks(plan.scenario(), report.hunt().checks()).verdict(isStrict));
+        }
+        boolean hasNoRun = plan.runs() > 0 && report.hunt().runs() == 0 && plan.budget() != null;
+        if (session.isInterrupted()) {
+            outcome.because(new Cause.Interrupted("the exploration was interrupted"));
+        } else if (hasNoRun) {
+            outcome.withoutVerdict("nothing was checked");
+        }
+        Verdict verdict = outcome.verdict();
         session.print(outcome.fields(unavailable.isEmpty() ? Map.of() : Map.of("unavailableAttacks", unavailable)));
-        return switch (status) {
-            case PASSED, WAIVED -> ExitCode.HELD;
-            case FAILED -> ExitCode.FAILED;
-            case NO_VERDICT -> ExitCode.noVerdict(whyNoVerdict(plan, report.hunt()), session);
-            case INTERRUPTED -> {
-                session.reportUnfinished();
-                yield ExitCode.INTERRUPTED;
-            }
-            case UNDECIDED -> {
-                long open = OpenRuns.count(plan.scenario(), checks);
-                session.out().flush();
-                session.warn("undecided: "
-                        + NumberFormats.countedOf(open, checks.runs().total(), "run")
-                        + (isStrict ? ", and --strict tolerates none" : ", and only one in twenty is tolerated"));
-                yield ExitCode.UNDECIDED;
-            }
-        };
-    }
-
-    /** Returns the status of a finished exploration, which tolerates more than that of other studies. */
-    private static Status status(HuntPlan plan, Hunt hunt, boolean isStrict) {
-        CheckSummary checks = hunt.checks();
-        if (checks.status() == CheckStatus.FAILED) {
-            return checks.hasOnlyErrorsOfChecks() ? Status.NO_VERDICT : Status.FAILED;
-        } else if (plan.runs() == 0) {
-            return Status.WAIVED; // a shard without seeds
-        } else if (hasNoRun(plan, hunt)
-                || new RequiredChecks(plan.scenario(), checks).whyNoVerdict().isPresent()) {
-            return Status.NO_VERDICT;
-        }
-        long open = OpenRuns.count(plan.scenario(), checks);
-        if (isStrict ? open > 0 : !OpenRuns.areTolerated(open, checks.runs().total())) {
-            return Status.UNDECIDED;
-        }
-        return checks.allPassed() ? Status.PASSED : Status.WAIVED;
-    }
-
-    private static boolean hasNoRun(HuntPlan plan, Hunt hunt) {
-        return hunt.runs() == 0 && plan.budget() != null;
-    }
-
-    private static String whyNoVerdict(HuntPlan plan, Hunt hunt) {
-        CheckSummary checks = hunt.checks();
-        if (checks.status() == CheckStatus.FAILED) {
-            return Outcome.CHECK_THREW;
-        } else if (hasNoRun(plan, hunt)) {
+        if (verdict.conclusion() == Conclusion.INTERRUPTED) {
+            session.reportUnfinished();
+        } else if (hasNoRun) {
             throw new InvalidInputException("--budget " + DurationText.format(Objects.requireNonNull(plan.budget()))
                     + " ended before the first run did, so nothing was checked");
+        } else if (verdict.isOpen()) {
+            CheckSummary checks = report.hunt().checks();
+            long open = Judge.openRuns(Expectations.of(plan.scenario().checks()), checks);
+            session.out().flush();
+            session.warn("undecided: "
+                    + NumberFormats.countedOf(open, checks.runs().total(), "run")
+                    + (isStrict ? ", and --strict tolerates none" : ", and only one in twenty is tolerated"));
         }
-        return new RequiredChecks(plan.scenario(), checks).whyNoVerdict().orElseThrow();
+        return ExitCode.of(verdict, session);
     }
 
     /** Returns the command that starts this exploration anew, with a number of runs. */

@@ -1,5 +1,7 @@
 package dev.lockstep.cli.run;
 
+import dev.lockstep.cli.ReportFiles;
+import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.host.Observer;
 import dev.lockstep.measure.HistoryRecorder;
 import dev.lockstep.recorded.HistoryFiles;
@@ -38,6 +40,7 @@ final class RunArtifacts {
     private boolean isPropertyViolated;
     private boolean mayOverwrite;
     private final PrintStream notes;
+    private final ReportFiles files;
     private @Nullable HistoryRecorder operations;
     private @Nullable Shown shown;
 
@@ -54,8 +57,11 @@ final class RunArtifacts {
      * @param folder the output directory; if null, only capsules are written, to the working directory
      * @param assignments the command-line overrides, each of the form {@code path=value}
      * @param notes the stream for warnings about output that could not be saved
+     * @param files reports a file that cannot be written, which must not take the verdict from the user
      */
-    RunArtifacts(@Nullable Path folder, Recorder recorder, List<String> assignments, PrintStream notes) {
+    RunArtifacts(
+            @Nullable Path folder, Recorder recorder, List<String> assignments, PrintStream notes, ReportFiles files) {
+        this.files = files;
         this.folder = folder;
         this.recorder = recorder;
         this.parameters = parameters(assignments);
@@ -101,25 +107,30 @@ final class RunArtifacts {
 
     /** Writes only the files of {@code --out}: an interrupted run cannot be replayed to its end, and would distort trends. */
     void savePartial(Run run, RunResult result) {
-        if (folder != null) {
-            RunFile file = RunFile.of(run, result);
-            if (!mayOverwrite && !file.isIn(folder)) {
-                EarlierResults.copy(folder, FILES, notes::println);
-                if (operations == null || !HistoryFiles.areWritten(operations.history())) {
-                    // it would be taken for the history of this run
-                    folder.resolve(HistoryFiles.JSON_LINES).toFile().delete();
-                    folder.resolve(HistoryFiles.EDN).toFile().delete();
-                }
+        Path directory = folder;
+        if (directory != null) {
+            files.attempt(List.of(directory.resolve(RunFile.NAME)), () -> write(directory, run, result));
+        }
+    }
+
+    private void write(Path directory, Run run, RunResult result) {
+        RunFile file = RunFile.of(run, result);
+        if (!mayOverwrite && !file.isIn(directory)) {
+            EarlierResults.copy(directory, FILES, notes::println);
+            if (operations == null || !HistoryFiles.areWritten(operations.history())) {
+                // it would be taken for the history of this run
+                directory.resolve(HistoryFiles.JSON_LINES).toFile().delete();
+                directory.resolve(HistoryFiles.EDN).toFile().delete();
             }
-            mayOverwrite = true;
-            file.write(folder);
-            String problem = operations == null
-                    ? null
-                    : HistoryFiles.write(
-                            folder, operations.history(), run.scenario().initialRecords());
-            if (problem != null) {
-                notes.println("lockstep: " + problem);
-            }
+        }
+        mayOverwrite = true;
+        file.write(directory);
+        String problem = operations == null
+                ? null
+                : HistoryFiles.write(
+                        directory, operations.history(), run.scenario().initialRecords());
+        if (problem != null) {
+            notes.println("lockstep: " + problem);
         }
     }
 
@@ -154,7 +165,12 @@ final class RunArtifacts {
             shown = new Shown(run.scenario(), run.seed(), violation);
         }
         if (!result.held()) {
-            capsules.add(Capsule.of(run, result).write(folder == null ? Path.of("") : folder));
+            Capsule capsule = Capsule.of(run, result);
+            try {
+                capsules.add(capsule.write(folder == null ? Path.of("") : folder));
+            } catch (InvalidInputException unwritable) {
+                notes.println("lockstep: no capsule: " + unwritable.getMessage());
+            }
         }
         isPropertyViolated |= RunLog.violatesProperty(result);
         recorder.add(run.scenario(), parameters, result);

@@ -182,7 +182,11 @@ public final class RunCommand extends Subcommand implements Watchable {
         Path out = inputs.out();
         session.claimOutput(out);
         RunArtifacts artifacts = new RunArtifacts(
-                out, session.startRecording(changed.name(), seeds.count()), inputs.assignments(), session.err());
+                out,
+                session.startRecording(changed.name(), seeds.count()),
+                inputs.assignments(),
+                session.err(),
+                session.reports());
         artifacts.mayOverwrite(session.isWatched());
         TerminalSession experiment = new TerminalSession(session, changed, parameters, seeds, artifacts, bounds);
         experiment.reportHeapCauseTo(memoryCause);

@@ -3,12 +3,9 @@ package dev.lockstep.scenario.results;
 import com.google.common.base.Strings;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.node.Internal;
-import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckResult.Kind;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
-import dev.lockstep.scenario.Expectations;
-import dev.lockstep.scenario.Judge;
 import dev.lockstep.scenario.KnownFailure;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -35,11 +32,6 @@ public final class CheckText {
     static final int LABEL_WIDTH = 13;
 
     private CheckText() {}
-
-    /** Returns the verdict line of one run. */
-    public static String verdict(List<CheckResult> checks) {
-        return Judge.ofChecks(Expectations.DEFAULT, checks).text();
-    }
 
     /**
      * Returns the verdict line of several runs.

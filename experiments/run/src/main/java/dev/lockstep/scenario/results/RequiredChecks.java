@@ -6,42 +6,50 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.CheckSummary.Total;
 import dev.lockstep.scenario.Checks;
+import dev.lockstep.scenario.Expectations;
+import dev.lockstep.scenario.Judge;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.Verdict;
 import dev.lockstep.scenario.checks.ApplicationChecks;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Decides whether many runs without a failure amount to a pass, for the command line and the Java API alike. */
+/** Finds the checks that some run of an exploration must decide, for the command line and the Java API alike. */
 @Internal
 public record RequiredChecks(Scenario scenario, CheckSummary summary) {
 
     /** Stands for the checks of runs whose release stored no outcomes. They may have decided any check. */
     public static final String UNRECORDED = "earlier runs";
 
-    /** Returns why an exploration has no verdict: a check that is enabled never passed. Nodes may also check themselves, by throwing. */
-    public Optional<String> whyNoVerdict() {
+    /**
+     * Returns the verdict of an exploration. It has none if a check that is enabled never passed.
+     *
+     * @param isStrict whether no open run is tolerated
+     */
+    public Verdict verdict(boolean isStrict) {
         boolean isRecorded =
                 summary.checks().stream().noneMatch(check -> check.name().equals(UNRECORDED));
-        return isRecorded ? neverDecided(summary, this::isEnabled) : Optional.empty();
+        return Judge.ofSearch(
+                summary,
+                Judge.openRuns(Expectations.of(scenario.checks()), summary),
+                isRecorded ? neverPassed(summary, this::isEnabled) : List.of(),
+                isStrict);
     }
 
-    /** Like {@link #whyNoVerdict}, for a test, which also requires that some check has passed. */
-    public Optional<String> whyNoPass() {
-        boolean hasChecked = summary.checks().stream()
+    /** Returns whether a check has passed or a known failure has occurred. A test requires that; a command does not, because nodes may check themselves. */
+    public boolean hasChecked() {
+        return summary.checks().stream()
                 .anyMatch(check -> check.runs().passed() > 0
                         || (check.kind().isAboutKnownFailure() && check.runs().undecided() > 0));
-        return whyNoVerdict().or(() -> hasChecked ? Optional.empty() : Optional.of(CheckText.NOT_RUN));
     }
 
-    /** Returns a clause with the required checks that passed in no run, if there are any. */
-    public static Optional<String> neverDecided(CheckSummary summary, Predicate<Total> isRequired) {
-        List<String> names = summary.checks().stream()
+    /** Returns the required checks that passed in no run. */
+    public static List<String> neverPassed(CheckSummary summary, Predicate<Total> isRequired) {
+        return summary.checks().stream()
                 .filter(check -> check.runs().passed() == 0 && isRequired.test(check))
                 .filter(check -> !check.kind().isAboutKnownFailure() && !metKnownFailure(summary, check))
                 .map(Total::name)
                 .toList();
-        return names.isEmpty() ? Optional.empty() : Optional.of("no run decided " + String.join(", ", names));
     }
 
     /** A check that did not run matters only if the scenario enables it. So does recovery, which exploration adds. A generated run omits linearizability only if the user has not requested it. */

@@ -51,7 +51,7 @@ class CheckLedgerTest {
 
         assertThat(check(idle, "answer-limit").reason()).isEqualTo("there were no events to examine");
         assertThat(idle.verdicts()).containsOnlyKeys("answer-limit", "progress").doesNotContainValue(CheckVerdict.HELD);
-        assertThat(CheckText.verdict(idle.checks())).isEqualTo("nothing was checked");
+        assertThat(idle.verdict().text()).isEqualTo("nothing was checked");
     }
 
     @Test
@@ -76,7 +76,7 @@ class CheckLedgerTest {
     void aRunThatEndsInAStallIsUndecidedBeforeTheWatchdogExpires() {
         RunResult result = raft("faults=[{degrade: {at: 4s, delay: 1m}}]");
 
-        assertThat(CheckText.verdict(result.checks())).isEqualTo("no check failed, but UNDECIDED: progress");
+        assertThat(result.verdict().text()).isEqualTo("no check failed, but UNDECIDED: progress");
     }
 
     @Test
@@ -133,7 +133,7 @@ class CheckLedgerTest {
     void aWipedDiskThatLosesNothingLeavesRaftUndecided(int server) {
         RunResult result = raft("faults=[{crash: {node: " + server + ", at: 3s, restartAfter: 3s, disk: WIPE}}]");
 
-        assertThat(CheckText.verdict(result.checks())).isEqualTo("no check failed, but UNDECIDED: raft-safety");
+        assertThat(result.verdict().text()).isEqualTo("no check failed, but UNDECIDED: raft-safety");
         assertThat(result.checked()).containsExactly("linearizability");
     }
 

@@ -5,19 +5,17 @@ import static dev.lockstep.scenario.CheckStatus.PASSED;
 import static dev.lockstep.scenario.CheckStatus.UNDECIDED;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.lockstep.data.RecordCopy;
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckSummary;
+import dev.lockstep.scenario.Judge;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
-import dev.lockstep.scenario.results.OpenRuns;
-import dev.lockstep.scenario.results.RequiredChecks;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -93,37 +91,20 @@ class RepeatsTest {
     }
 
     @Test
-    void aCheckCountsAsOpenInExactlyTheRunsInWhichNoKnownFailureIsItsReason() {
-        CheckResult occurred = new CheckResult("known failure stop", UNDECIDED, null, "", "");
-        List<CheckResult> known =
-                List.of(occurred, new CheckResult("progress", UNDECIDED, null, "", "known failure stop occurred"));
-        List<CheckResult> open = List.of(occurred, new CheckResult("progress", UNDECIDED, null, "", "too slow"));
-
-        CheckSummary summary = CheckSummary.of(known)
-                .plus(open)
-                .merge(CheckSummary.of(open).plus(known).plus(known));
-
-        assertThat(OpenRuns.count(scenario("duration=5s"), summary)).isEqualTo(2);
-        assertThat(summary.checks().getLast().reason()).isEqualTo("too slow (among other reasons)");
-        assertThat(RequiredChecks.neverDecided(summary, _ -> true)).isEmpty();
-        assertThat(RequiredChecks.neverDecided(CheckSummary.of(open), _ -> true))
-                .hasValue("no run decided progress");
-    }
-
-    @Test
     void aKnownFailureDoesNotExcuseACheckThatIsUndecidedForAnotherReason() {
         Scenario scenario = scenario("options={victims: ALL, from: 7s}; faults=[crash: {node: 2, at: 1s}]; "
                 + "checks={recovery: 5s, known: [{name: stop, check: progress, message: no operation of client}]}");
         RunResult result = Runner.run(scenario, 3);
 
-        assertThat(OpenRuns.count(scenario, CheckSummary.of(result.checks()))).isOne();
+        assertThat(result.verdict().isOpen()).isTrue();
+        assertThat(Judge.openRuns(result.expectations(), CheckSummary.of(result.checks())))
+                .isOne();
         List<CheckResult> withOtherReason = result.checks().stream()
                 .map(check -> check.name().equals("recovery") ? RecordCopy.with(check, "reason", "another") : check)
                 .toList();
-        assertThat(OpenRuns.count(scenario, CheckSummary.of(result.checks()).plus(withOtherReason)))
+        assertThat(Judge.openRuns(
+                        result.expectations(), CheckSummary.of(result.checks()).plus(withOtherReason)))
                 .isEqualTo(2);
-        assertThat(OpenRuns.includes(MissingNode.getInstance(), OpenRuns.undecidedNames(scenario, result)))
-                .isTrue();
     }
 
     @Test

@@ -59,7 +59,7 @@ final class RecordedRoundsTest {
             Rounds rounds =
                     new Rounds(planned.scenario(), seed, planned.rounds(), List.of(responses(live)), () -> false);
             EndedRun ended = rounds.play();
-            assertThat(ended.status()).isEqualTo(CheckStatus.PASSED);
+            assertThat(ended.verdict().status()).isEqualTo(CheckStatus.PASSED);
             assertThat(ended.checks()).noneMatch(check -> check.reason().contains("outside the fault model"));
 
             List<String> repeated = new ArrayList<>();
