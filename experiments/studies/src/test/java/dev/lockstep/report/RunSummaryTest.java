@@ -7,9 +7,9 @@ import dev.lockstep.page.Tone;
 import dev.lockstep.results.Summary;
 import dev.lockstep.results.Wrapping;
 import dev.lockstep.runlog.RunLog;
+import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.Conclusion;
-import dev.lockstep.scenario.NotEnabled;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
@@ -156,7 +156,7 @@ class RunSummaryTest {
         assertThat(lines).hasSizeLessThanOrEqualTo(28).allMatch(line -> line.length() <= 100 && !line.contains("\n"));
         String text = String.join("\n", lines);
         result.checks().stream()
-                .filter(check -> result.held() && !NotEnabled.includes(check.reason()))
+                .filter(check -> result.held() && check.kind() != CheckResult.Kind.NOT_ENABLED)
                 .forEach(check -> assertThat(text).contains(check.name()));
         return text;
     }
