@@ -110,7 +110,8 @@ public final class GossipDemers implements CatalogEntry {
     }
 
     private static Rounds rounds(ExperimentSession session, RumorOptions options, Exchange exchange, int nodes) {
-        Scenario scenario = session.scenario().frozen().toBuilder()
+        Scenario scenario = session.scenario()
+                .edit()
                 .nodes(nodes)
                 .options(options.withVariation(exchange, Response.BLIND, Removal.NEVER, 1))
                 .build();

@@ -32,7 +32,7 @@ final class QueueingTrial {
         this.ratePerNano = load * system.servers() / system.meanService();
         this.waits = waits();
         Duration duration = Duration.ofNanos(Math.round(setup.arrivals() / ratePerNano));
-        this.scenario = base.frozen().toBuilder()
+        this.scenario = base.edit()
                 .nodes(system.nodes())
                 .options(system.options())
                 .workload(Workloads.openLoop(ratePerNano * NANOS_PER_SECOND)

@@ -84,7 +84,8 @@ public final class RaftSplitVotes implements CatalogEntry {
 
     private static SplitVoteRow row(
             ExperimentSession session, int servers, int isolated, double delayShare, Duration delay) {
-        Scenario scenario = session.scenario().frozen().toBuilder()
+        Scenario scenario = session.scenario()
+                .edit()
                 .nodes(servers)
                 .network(Networks.mesh(delay).withCongestionControl(CongestionControl.NONE))
                 .build();

@@ -45,7 +45,8 @@ public final class RaftWipedMachine implements CatalogEntry {
                 faults: [{crash: {machine: 3, at: 3s, restartAfter: 5s, disk: WIPE}}]
                 duration: 35s
                 checks: {undecided: REPORT}
-                """).frozen().toBuilder()
+                """)
+                .edit()
                 .name(name())
                 .description(description())
                 .build();

@@ -55,7 +55,8 @@ final class SwimPauses {
         List<Row> rows = new ArrayList<>();
         SwimOptions options = GossipSwim.options(session.scenario());
         variants().forEach((name, lifeguard) -> {
-            Scenario scenario = session.scenario().frozen().toBuilder()
+            Scenario scenario = session.scenario()
+                    .edit()
                     .nodes(setup.members())
                     .options(options.withLifeguard(lifeguard))
                     .faults(faults(session.scenario().duration(), setup))

@@ -34,7 +34,8 @@ final class SwimSizes {
     static List<Row> run(ExperimentSession session, SwimSetup setup) {
         List<Row> rows = new ArrayList<>();
         for (int members = SMALLEST; members <= setup.largest(); members *= STEP) {
-            Scenario scenario = session.scenario().frozen().toBuilder()
+            Scenario scenario = session.scenario()
+                    .edit()
                     .nodes(members)
                     .faults(crashes(session.scenario().duration(), members, setup.crashShare()))
                     .build();

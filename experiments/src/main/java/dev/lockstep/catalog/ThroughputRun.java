@@ -72,7 +72,7 @@ record ThroughputRun(Scenario scenario, LeaderLoad.Setup setup) {
         require(mix.writes().equals(WriteMix.defaults()), "operations.writes", mix.writes(), "be puts only");
         int keys = mix.keys().count();
         require(keys <= KEYS_OF_EQUAL_LENGTH, "operations.keys.count", keys, "be at most 10: names of equal length");
-        Scenario scenario = base.frozen().toBuilder()
+        Scenario scenario = base.edit()
                 .nodes(servers)
                 .clients(clients)
                 .workload(loop.withOperations(mix.withValueBytes(value.bytes())))
@@ -81,10 +81,7 @@ record ThroughputRun(Scenario scenario, LeaderLoad.Setup setup) {
         requireSpacedMessages(setup);
         requireQueueCapacity(setup, clients);
         return new ThroughputRun(
-                scenario.frozen().toBuilder()
-                        .duration(duration(scenario, setup))
-                        .build(),
-                setup);
+                scenario.edit().duration(duration(scenario, setup)).build(), setup);
     }
 
     /**

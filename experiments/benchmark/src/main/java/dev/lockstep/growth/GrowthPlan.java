@@ -9,7 +9,7 @@ import dev.lockstep.network.LinkOrdering;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.scenario.MeasurementWindow;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.scenario.ScenarioBuilder;
+import dev.lockstep.scenario.ScenarioEditor;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.workload.OpenLoop;
 import dev.lockstep.workload.OperationKinds;
@@ -74,13 +74,13 @@ record GrowthPlan(Scenario base) {
                 assignments.stream()
                         .filter(text -> text.matches("(?s)options[.=].*"))
                         .toList());
-        Scenario defaults = Scenario.builder(protocol.name())
+        Scenario defaults = new ScenarioEditor(protocol.name())
                 .name(protocol.name() + "-growth")
                 .nodes(nodes)
                 .clients(CLIENTS)
                 .workload(OperationKinds.restrict(load, OperationKinds.supported(protocol, options, load)))
                 .duration(duration)
-                .unvalidated();
+                .toScenario();
         return new GrowthPlan(ScenarioTree.of(defaults)
                 .with(MeasurementWindow.omittedFrom(assignments))
                 .bind());
@@ -98,11 +98,11 @@ record GrowthPlan(Scenario base) {
         Duration duration = base.duration().multipliedBy(size.timeFactor);
         Duration start = fraction(duration, FAULT_START);
         Duration lasts = fraction(duration, FAULT_END).minus(start);
-        ScenarioBuilder calm = base.frozen().toBuilder()
+        ScenarioEditor calm = base.edit()
                 .nodes(nodes)
                 .duration(duration)
                 .network(base.network().withOrdering(links));
-        ScenarioBuilder scenario = switch (condition) {
+        ScenarioEditor scenario = switch (condition) {
             case CALM -> calm;
             case PARTITIONED -> calm.fault(split(nodes / 2, nodes, start, lasts));
             case CHURN -> calm.faults(churn(nodes, duration));

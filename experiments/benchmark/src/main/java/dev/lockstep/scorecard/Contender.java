@@ -6,7 +6,7 @@ import dev.lockstep.measure.Quorum;
 import dev.lockstep.scenario.Capabilities;
 import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.scenario.ScenarioBuilder;
+import dev.lockstep.scenario.ScenarioEditor;
 import dev.lockstep.scenario.defaults.ClusterSizes;
 import dev.lockstep.scenario.results.UnavailableAttacks;
 import java.util.ArrayList;
@@ -92,10 +92,10 @@ public record Contender(Scenario scenario) {
      * Returns the smallest cluster of a protocol that tolerates the given number of faults. These are Byzantine faults
      * if the protocol tolerates any, and crashes otherwise.
      */
-    static Contender tolerating(int faults, ScenarioBuilder protocol) {
-        String name = protocol.unvalidated().name();
+    static Contender tolerating(int faults, ScenarioEditor protocol) {
+        String name = protocol.toScenario().name();
         String obstacle = "its quorum is too large";
-        int min = ClusterSizes.of(protocol.unvalidated()).atLeast(faults + 1);
+        int min = ClusterSizes.of(protocol.toScenario()).atLeast(faults + 1);
         for (int nodes = min; nodes < min + MAX_NODES_PER_FAULT * (faults + 1); nodes++) {
             try {
                 Contender contender = new Contender(protocol.nodes(nodes).build());

@@ -8,7 +8,7 @@ import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.RealRun;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.scenario.ScenarioBuilder;
+import dev.lockstep.scenario.ScenarioEditor;
 import dev.lockstep.scenario.notes.RunNote;
 import dev.lockstep.scenario.real.Instruments;
 import dev.lockstep.scenario.real.MissingPayloads;
@@ -40,7 +40,7 @@ final class RealExperiment {
             return Optional.empty();
         }
         Duration start = plan.schedule().unit();
-        ScenarioBuilder loaded = trial.scenario("real").workload(plan.load().startingAt(start));
+        ScenarioEditor loaded = trial.scenario("real").workload(plan.load().startingAt(start));
         RealResult checked = prepare(loaded.duration(start.plus(CHECKED)).build(), trial, start)
                 .executeQuietly(ProgressListener.NONE);
         if (checked.held()) {

@@ -74,9 +74,9 @@ public final class Timeouts {
     }
 
     private boolean areSet() {
-        Scenario plain = scenario.toBuilder()
+        Scenario plain = scenario.edit()
                 .options(Protocols.named(scenario.protocol()).defaultOptions())
-                .unvalidated();
+                .toScenario();
         return scenario.deployment().capabilities().isDefinedByOptions()
                 || !new NamedOptions(plain).stated(NAME).equals(options.stated(NAME));
     }

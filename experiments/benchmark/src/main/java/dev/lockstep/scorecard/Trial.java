@@ -10,7 +10,7 @@ import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.scenario.ScenarioBuilder;
+import dev.lockstep.scenario.ScenarioEditor;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.sweep.Cell;
@@ -76,8 +76,8 @@ final class Trial {
     }
 
     /** Returns a scenario builder for this protocol, named after the experiment. */
-    ScenarioBuilder scenario(String experiment) {
-        return contender.scenario().frozen().toBuilder().name(contender.name() + "-" + experiment);
+    ScenarioEditor scenario(String experiment) {
+        return contender.scenario().edit().name(contender.name() + "-" + experiment);
     }
 
     /** Repeats an experiment for each placement of a cluster. A criterion gets their mean, unless one of them lacks it. */

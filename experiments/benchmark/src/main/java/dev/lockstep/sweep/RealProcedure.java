@@ -74,9 +74,7 @@ public record RealProcedure(
     public static Scenario toSimulate(Scenario scenario, RealResult real) {
         Scenario comparable = real.cryptography().comparable(scenario);
         return comparable.checks().checksLeaks()
-                ? comparable.toBuilder()
-                        .checks(comparable.checks().withLeaks(false))
-                        .unvalidated()
+                ? comparable.edit().checks(comparable.checks().withLeaks(false)).toScenario()
                 : comparable;
     }
 }

@@ -3,7 +3,7 @@ package dev.lockstep.cluster;
 import dev.lockstep.data.UnsetFields;
 import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.scenario.ScenarioBuilder;
+import dev.lockstep.scenario.ScenarioEditor;
 import dev.lockstep.workload.OperationKinds;
 
 /** Adapts the defaults of a scenario to a step test. Fields that the scenario sets explicitly are unchanged. */
@@ -16,7 +16,7 @@ final class StepScenario {
 
     static Scenario of(Scenario scenario) {
         UnsetFields unset = scenario.unset();
-        ScenarioBuilder builder = scenario.frozen().toBuilder().checks(checks(scenario));
+        ScenarioEditor builder = scenario.edit().checks(checks(scenario));
         if (unset.contains("name")) {
             builder.name(scenario.protocol());
         }

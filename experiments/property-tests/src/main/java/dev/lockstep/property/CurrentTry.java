@@ -1,7 +1,6 @@
 package dev.lockstep.property;
 
 import com.google.common.collect.MapMaker;
-import dev.lockstep.data.RecordCopy;
 import dev.lockstep.scenario.Scenario;
 import java.util.Map;
 import java.util.Optional;
@@ -30,8 +29,10 @@ final class CurrentTry {
 
     /** Returns an equal scenario that leads to the try, until its property ends. */
     static Scenario labelled(Scenario scenario, ExploredTry owner) {
-        Scenario named = RecordCopy.with(scenario, "name", label(scenario.name(), owner));
-        return RecordCopy.with(named, "description", label(scenario.description(), owner));
+        return scenario.edit()
+                .name(label(scenario.name(), owner))
+                .description(label(scenario.description(), owner))
+                .toScenario();
     }
 
     private static String label(String text, ExploredTry owner) {

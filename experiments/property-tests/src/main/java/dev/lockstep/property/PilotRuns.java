@@ -48,7 +48,7 @@ final class PilotRuns {
                 .plusSeconds(1);
         // the recorder counts until the first heal
         faults.add(new Fault.Heal(end));
-        Scenario pilot = scenario.frozen().toBuilder()
+        Scenario pilot = scenario.edit()
                 .faults(new FaultPlan(faults))
                 .duration(Comparators.max(scenario.duration(), end.plusSeconds(1)))
                 .checks(scenario.checks().withoutAny())

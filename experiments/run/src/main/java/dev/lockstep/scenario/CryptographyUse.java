@@ -29,8 +29,7 @@ public enum CryptographyUse {
             return scenario;
         }
         ObjectNode free = (ObjectNode) LockstepMapper.yaml().readTree(NO_COSTS);
-        ScenarioBuilder builder =
-                scenario.frozen().toBuilder().costs(LockstepMapper.yaml().readOver(scenario.costs(), NO_COSTS));
+        ScenarioEditor builder = scenario.edit().costs(LockstepMapper.yaml().readOver(scenario.costs(), NO_COSTS));
         List<NodeOverride> overrides = scenario.overrides();
         if (overrides != null) {
             builder.overrides(

@@ -2,6 +2,7 @@ package dev.lockstep.scenario;
 
 import dev.lockstep.control.ControllerConfig;
 import dev.lockstep.data.UnsetFields;
+import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultIntensity;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.host.CostModel;
@@ -334,6 +335,10 @@ public final class ScenarioEditor {
         passed(DefaultWorkload.FIELD);
         unset = unset.withParts(OmittedLoad.in(value));
         return this;
+    }
+
+    public ScenarioEditor fault(Fault one) {
+        return fault(FaultPlan.of(one));
     }
 
     /** Adds faults to the earlier ones. */

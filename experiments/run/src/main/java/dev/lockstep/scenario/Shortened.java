@@ -28,10 +28,8 @@ public record Shortened(Scenario scenario, List<Fault> leftOut) {
                 all.stream().filter(fault -> fault.at().compareTo(duration) < 0).toList();
         List<Fault> leftOut =
                 all.stream().filter(fault -> !kept.contains(fault)).toList();
-        Scenario changed = scenario.frozen().toBuilder()
-                .duration(duration)
-                .faults(new FaultPlan(kept))
-                .build();
+        Scenario changed =
+                scenario.edit().duration(duration).faults(new FaultPlan(kept)).build();
         return new Shortened(changed, leftOut);
     }
 }

@@ -30,9 +30,8 @@ public final class Consequences {
         Set<FailureShape> shapes = new LinkedHashSet<>();
         Scenario shrunk = capsule.resolvedScenario();
         // shrinking ends a run just after its violation
-        Scenario scenario = shrunk.frozen().toBuilder()
-                .duration(shrunk.duration().multipliedBy(2))
-                .build();
+        Scenario scenario =
+                shrunk.edit().duration(shrunk.duration().multipliedBy(2)).build();
         Set<FailureShape> ofInvariants = new LinkedHashSet<>();
         Violation last = capsule.violation();
         while (last != null && last.isOfCheck() && shapes.size() < MAX_RUNS) {
@@ -40,9 +39,8 @@ public final class Consequences {
                     "violation " + shapes.size() + " of the run",
                     Pattern.quote(KnownFailure.textOf(last)),
                     last.invariant());
-            scenario = scenario.toBuilder()
-                    .checks(scenario.checks().withKnown(skipped))
-                    .build();
+            scenario =
+                    scenario.edit().checks(scenario.checks().withKnown(skipped)).build();
             List<Observer> observers = scenario.deployment().invariants().stream()
                     .<Observer>map(check -> new ContinuedCheck(check, ofInvariants))
                     .toList();

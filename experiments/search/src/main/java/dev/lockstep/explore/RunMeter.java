@@ -55,10 +55,10 @@ final class RunMeter {
     }
 
     private static Scenario copy(Scenario scenario, ClassLoader loader) {
-        return scenario.toBuilder()
+        return scenario.edit()
                 .options(Records.copy(scenario.options(), loader))
                 .administration(Records.copy(scenario.administration(), loader))
-                .unvalidated();
+                .toScenario();
     }
 
     /** Returns the meter of an execution that replaces this one, and bears its cost. */

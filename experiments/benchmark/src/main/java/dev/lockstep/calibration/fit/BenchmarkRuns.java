@@ -71,7 +71,7 @@ final class BenchmarkRuns {
     private ShortRun simulate(Key key) {
         progress.poll();
         Scenario checked = scenarios.scenario(key.benchmark, SHORT_LIMIT, key.parameters);
-        Scenario scenario = checked.frozen().toBuilder()
+        Scenario scenario = checked.edit()
                 .checks(checked.checks().withoutAny())
                 .network(simplified(checked.network()))
                 .build();

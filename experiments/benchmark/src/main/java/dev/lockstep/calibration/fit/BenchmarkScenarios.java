@@ -58,7 +58,7 @@ public final class BenchmarkScenarios {
             throw new InvalidInputException(
                     "groups, machines, process and overrides must not be set: a fit assumes one cluster of equal machines");
         }
-        base = scenario.toBuilder()
+        base = scenario.edit()
                 .faults(new FaultPlan(List.of()))
                 .randomFaults(null)
                 .churn(null)
@@ -68,7 +68,7 @@ public final class BenchmarkScenarios {
                 .logicalProcesses(null)
                 .preload(null)
                 .window(null)
-                .unvalidated();
+                .toScenario();
         raft = scenario.options() instanceof RaftOptions options ? options : null;
     }
 
@@ -144,7 +144,7 @@ public final class BenchmarkScenarios {
                 .withOperations(mix.withReadShare(benchmark.readFraction())
                         .withValueBytes(Math.max(1, benchmark.valueBytes()))
                         .withPreloaded(benchmark.reads()));
-        return base.frozen().toBuilder()
+        return base.edit()
                 .nodes(benchmark.members())
                 .clients(connections)
                 .options(raft == null ? base.options() : options(raft, benchmark))
@@ -154,7 +154,8 @@ public final class BenchmarkScenarios {
     }
 
     Scenario scenario(Benchmark benchmark, Duration load, Parameters parameters) {
-        return scenario(benchmark, load).frozen().toBuilder()
+        return scenario(benchmark, load)
+                .edit()
                 .costs(costs(parameters))
                 .disk(disk(parameters))
                 .network(base.network().withTopology(topology(parameters)))

@@ -31,9 +31,8 @@ public final class DerivedDeadlines {
         if (own.watchdog() == null || (!needsHealing && liveness == null)) {
             return changed;
         }
-        Scenario requested = changed.frozen().toBuilder()
-                .checks(withDeadlines(Checks.defaults(), own))
-                .unvalidated();
+        Scenario requested =
+                changed.edit().checks(withDeadlines(Checks.defaults(), own)).toScenario();
         ExploredChecks checks = new ExploredChecks(requested, Pins.NONE);
         FaultModel model = new FaultModel(changed);
         TimeoutScale scale = TimeoutScale.of(changed.deployment());
@@ -45,13 +44,14 @@ public final class DerivedDeadlines {
                 : checks.planUnderLoad(
                         needsHealing ? Ending.LOADED : Ending.CORE_ONLY, changed.deployment(), model, from, hop);
         Duration needed = from.plus(plan.horizon()).plus(RecoveryPhase.tail(scale));
-        return requested.toBuilder()
+        return requested
+                .edit()
                 .checks(withDeadlines(own, plan.checks()))
                 .duration(
                         changed.duration().equals(generated.duration())
                                 ? Comparators.max(changed.duration(), needed)
                                 : changed.duration())
-                .unvalidated();
+                .toScenario();
     }
 
     private static Checks withDeadlines(Checks checks, Checks source) {

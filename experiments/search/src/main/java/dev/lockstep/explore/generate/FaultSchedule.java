@@ -12,7 +12,7 @@ import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.scenario.Deployment;
 import dev.lockstep.scenario.RandomAdministration;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.scenario.ScenarioBuilder;
+import dev.lockstep.scenario.ScenarioEditor;
 import dev.lockstep.scenario.ScheduledAction;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -79,7 +79,7 @@ record FaultSchedule(
                 defaults.byzantine());
     }
 
-    ScenarioBuilder addTo(ScenarioBuilder scenario) {
+    ScenarioEditor addTo(ScenarioEditor scenario) {
         return scenario.faults(faults)
                 .randomFaults(randomFaults)
                 .churn(null)

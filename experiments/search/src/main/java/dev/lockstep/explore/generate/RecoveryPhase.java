@@ -7,7 +7,7 @@ import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.scenario.Deployment;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.scenario.ScenarioBuilder;
+import dev.lockstep.scenario.ScenarioEditor;
 import dev.lockstep.scenario.checks.ApplicationChecks;
 import dev.lockstep.scenario.checks.FaultModel;
 import dev.lockstep.scenario.checks.LeakCheck;
@@ -90,10 +90,10 @@ final class RecoveryPhase {
         this.mayEndEarly = EarlyEnd.maySkipDeadlines(model.scenario(), seed);
         Duration healAt = times.healAt();
         Scenario scheduled = PowerFailures.of(model.scenario(), seed)
-                .restrict(schedule.addTo(model.scenario().frozen().toBuilder())
+                .restrict(schedule.addTo(model.scenario().edit())
                         .controllers(ExploredControllers.fitted(clusters.base(), healAt))
                         .duration(healAt.plusSeconds(1))
-                        .unvalidated());
+                        .toScenario());
         this.faulty = withinModel(
                 scheduled, clusters.pins().has("faults") ? scheduled : UpgradeGenerator.addTo(scheduled, seed, healAt));
         this.deployment = faulty.deployment();
@@ -129,7 +129,7 @@ final class RecoveryPhase {
                 allowed.fit(List.of(), all.subList(scheduled.faults().size(), all.size()));
         FaultPlan others =
                 new FaultPlan(allowed.fit(restarts, scheduled.faults().faults()));
-        return upgraded.toBuilder().faults(others.and(new FaultPlan(restarts))).unvalidated();
+        return upgraded.edit().faults(others.and(new FaultPlan(restarts))).toScenario();
     }
 
     /** Returns whether applications generate all the load, so that no deadline of a client needs to expire. */
@@ -143,7 +143,7 @@ final class RecoveryPhase {
      * @param permanent returns the faults that begin at a given time if only a core heals; null to sample them
      */
     Scenario scenario(Load load, @Nullable Function<Duration, List<Fault>> permanent) {
-        ScenarioBuilder builder = ending.isLoaded() ? endUnderLoad(load, permanent) : endQuietly(load);
+        ScenarioEditor builder = ending.isLoaded() ? endUnderLoad(load, permanent) : endQuietly(load);
         Scenario scenario = builder.faults(new FaultPlan(faults))
                 // recurring pauses never heal, which leaves liveness undecided
                 .pauses(
@@ -161,7 +161,7 @@ final class RecoveryPhase {
         return EVENT_LIMIT * Math.max(1, cluster.nodes() / NODES_PER_EVENT_LIMIT);
     }
 
-    private ScenarioBuilder endQuietly(Load load) {
+    private ScenarioEditor endQuietly(Load load) {
         ExploredChecks.Plan plan =
                 ending == Ending.SAFETY_ONLY ? checks.planOfSafety() : checks.plan(deployment, model, healed, hop());
         if (checks.checksLeaks()) {
@@ -193,7 +193,7 @@ final class RecoveryPhase {
     }
 
     /** Ends with enough steady load to show a leak, including one that the faults have started. */
-    private ScenarioBuilder endAfterSteadyLoad(Load load, ExploredChecks.Plan plan) {
+    private ScenarioEditor endAfterSteadyLoad(Load load, ExploredChecks.Plan plan) {
         Duration from = settled().plus(tail());
         Duration loadStop = from.plus(Comparators.max(LeakCheck.ENOUGH, from.multipliedBy(3)));
         List<Workload> phases = new ArrayList<>(load.until(from, loads));
@@ -210,7 +210,7 @@ final class RecoveryPhase {
                 : loadStop.plus(tail());
     }
 
-    private ScenarioBuilder endUnderLoad(Load load, @Nullable Function<Duration, List<Fault>> permanent) {
+    private ScenarioEditor endUnderLoad(Load load, @Nullable Function<Duration, List<Fault>> permanent) {
         // permanent faults replace the healing, or hit the cluster once it has a leader again
         boolean isLate = ending == Ending.CORE_ONLY && draw.happens("late", HALF);
         Duration permanentAt = isLate ? settled().plus(tail()) : times.healAt().plusMillis(1);
@@ -235,8 +235,8 @@ final class RecoveryPhase {
         return builder(phases, plan).duration(end);
     }
 
-    private ScenarioBuilder builder(List<Workload> phases, ExploredChecks.Plan plan) {
-        return faulty.frozen().toBuilder()
+    private ScenarioEditor builder(List<Workload> phases, ExploredChecks.Plan plan) {
+        return faulty.edit()
                 .workload(OperationKinds.restrict(
                         phases.size() == 1 ? phases.get(0) : new Phases(phases), clusters.operations(faulty)))
                 .checks(checks.omitsLinearizability(draw) ? plan.checks().withoutLinearizability() : plan.checks());

@@ -5,7 +5,7 @@ import dev.lockstep.explore.Pins;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.scenario.NodeOverride;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.scenario.ScenarioBuilder;
+import dev.lockstep.scenario.ScenarioEditor;
 import dev.lockstep.workload.Preload;
 import java.time.Duration;
 import java.util.List;
@@ -22,8 +22,8 @@ final class ReplicaSettingsGenerator {
     private ReplicaSettingsGenerator() {}
 
     /** Returns a builder for the scenario with preloaded data, unless it already has some. */
-    static ScenarioBuilder addPreload(Scenario cluster, KeyedDraw draw) {
-        ScenarioBuilder builder = cluster.frozen().toBuilder();
+    static ScenarioEditor addPreload(Scenario cluster, KeyedDraw draw) {
+        ScenarioEditor builder = cluster.edit();
         if (draw.rarely("preload")
                 && cluster.preload() == null
                 && cluster.deployment().protocol().supportsPreload()) {
@@ -35,8 +35,8 @@ final class ReplicaSettingsGenerator {
     }
 
     /** Returns a builder for the scenario with a straggler, unless its replicas already differ. */
-    static ScenarioBuilder addStraggler(Scenario cluster, KeyedDraw draw, Pins pins) {
-        ScenarioBuilder builder = cluster.frozen().toBuilder();
+    static ScenarioEditor addStraggler(Scenario cluster, KeyedDraw draw, Pins pins) {
+        ScenarioEditor builder = cluster.edit();
         if (draw.rarely("straggler") && cluster.overrides() == null && !pins.has("disk") && !pins.has("costs")) {
             Duration timeout = TimeoutScale.of(cluster.deployment()).shortest();
             String slower = draw.happens("slow disk", 0.5)

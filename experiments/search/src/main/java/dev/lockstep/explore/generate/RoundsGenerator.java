@@ -51,7 +51,7 @@ public final class RoundsGenerator {
         Scenario cluster = base.deployment().capabilities().isExpensive() && !draw.happens("varied", VARIED)
                 ? clusters.idle()
                 : clusters.cluster(draw, clusters.smallSize(draw));
-        Scenario scenario = cluster.frozen().toBuilder()
+        Scenario scenario = cluster.edit()
                 .workload(new Script(List.of()))
                 .checks(clusters.checks().withoutDeadlines())
                 .shuffleTies(false)

@@ -89,7 +89,7 @@ public final class Trials implements Observer {
         Duration start = trial.start();
         List<Fault> faults = new ArrayList<>(faultsBetween(Duration.ZERO, start).toList());
         faults.add(new Fault.Heal(start));
-        Scenario before = scenario.toBuilder().faults(new FaultPlan(faults)).unvalidated();
+        Scenario before = scenario.edit().faults(new FaultPlan(faults)).toScenario();
         Duration from = Comparators.max(
                 HealingTimes.of(before, seed).healed().orElse(start), start.plus(EpisodeGenerator.TRIAL_FAULT_DELAY));
         FaultModel model = new FaultModel(before);
@@ -103,7 +103,7 @@ public final class Trials implements Observer {
         List<Workload> load = new ArrayList<>(
                 phases().takeWhile(phase -> !phase.equals(trial)).toList());
         load.add(RecordCopy.with(trial, "stop", null));
-        return original.frozen().toBuilder()
+        return original.edit()
                 .description("Generated episodes of faults, up to a stall whose fault is permanent")
                 .faults(new FaultPlan(faults))
                 .administration(original.administration().stream()
@@ -112,7 +112,7 @@ public final class Trials implements Observer {
                 .workload(new Phases(load))
                 .checks(original.checks().withLiveness(plan.checks().liveness()))
                 .duration(from.plus(plan.horizon()).plus(RecoveryPhase.tail(scale)))
-                .unvalidated();
+                .toScenario();
     }
 
     private static Fault permanent(Fault fault) {

@@ -54,10 +54,7 @@ public final class UpgradeGenerator {
             int stage = stages.indexOf(from(override));
             moved.add(stage < 0 ? override : override.afterRestartFrom(begin.plus(length.multipliedBy(stage))));
         }
-        return scenario.toBuilder()
-                .overrides(moved)
-                .faults(new FaultPlan(faults))
-                .unvalidated();
+        return scenario.edit().overrides(moved).faults(new FaultPlan(faults)).toScenario();
     }
 
     private static List<Fault> rollingRestart(KeyedDraw draw, List<Integer> replicas, Duration begin, Duration length) {

@@ -186,10 +186,8 @@ final class PlanMutator {
     /** Returns the mutant, or empty if it demands more of the protocol than its parent does. */
     Optional<Scenario> build() {
         actions.sort(Comparator.comparing(ScheduledAction::at));
-        Scenario child = parent.toBuilder()
-                .faults(allowedFaults())
-                .administration(actions)
-                .build();
+        Scenario child =
+                parent.edit().faults(allowedFaults()).administration(actions).build();
         if (!new FaultModel(parent).admits(child)) {
             return Optional.empty();
         }
@@ -216,11 +214,11 @@ final class PlanMutator {
                         ? fault.at().equals(phase.end())
                         : fault.at().compareTo(phase.end()) < 0)
                 .toList();
-        Scenario healing = scenario.toBuilder()
+        Scenario healing = scenario.edit()
                 .faults(new FaultPlan(inPhase))
                 .pauses(null)
                 .churn(null)
-                .unvalidated();
+                .toScenario();
         return HealingTimes.of(healing, 0).healed().orElse(phase.end());
     }
 
@@ -235,7 +233,7 @@ final class PlanMutator {
             checks = checks.withLiveness(
                     new Liveness(liveness.from().plus(later), liveness.within().plus(longer), liveness.optional()));
         }
-        return child.frozen().toBuilder()
+        return child.edit()
                 .faults(allowedFaults())
                 .checks(checks)
                 .workload(withLaterEnd(child.workload(), later))

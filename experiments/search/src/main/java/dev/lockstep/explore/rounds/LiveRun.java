@@ -156,7 +156,7 @@ final class LiveRun {
 
     /** Returns the scenario of the run so far. Faults that are still active end with its duration. */
     Scenario scenario(Duration duration) {
-        return idle.frozen().toBuilder()
+        return idle.edit()
                 .faults(new FaultPlan(faults.stream()
                         .map(fault -> fault.window() == null ? endingAt(duration, fault) : fault)
                         .toList()))

@@ -94,13 +94,13 @@ final class DeclaredFaultModelTest {
                 .map(Fault::at)
                 .reduce(Duration.ZERO, (one, other) -> one.compareTo(other) < 0 ? other : one);
         Run run = Runner.prepare(
-                scenario.toBuilder()
+                scenario.edit()
                         .workload(OperationKinds.IDLE)
                         .checks(scenario.checks().withoutAny())
                         .administration(List.of())
                         .randomAdministration(null)
                         .duration(end.plusSeconds(1))
-                        .unvalidated(),
+                        .toScenario(),
                 seed);
         BitSet down = new BitSet();
         int[] mostDown = {0};
