@@ -199,7 +199,7 @@ final class RealProcessesTest {
                 "overrides=[{nodes: [0], from: 1s, options: {properties: {release: two, bug: returns}}}]");
 
         assertThat(log()).containsSubsequence("release null", "stopping", "release two");
-        assertThat(result.violations().get(0).textIn(result))
+        assertThat(result.textOf(result.violations().get(0)))
                 .contains("node-failed", "exits with status 0", "usage: toy");
     }
 

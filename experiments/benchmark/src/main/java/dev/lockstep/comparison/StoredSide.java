@@ -87,7 +87,8 @@ record StoredSide(Path folder, StoredSweep sweep, @Nullable DefaultRate sharedRa
         ScenarioTree tree = sweep.base();
         try {
             tree = tree.with(assignments);
-            return StoredScenario.of(sharedRate == null ? tree.bind() : sharedRate.shareWith(tree.bind()));
+            return StoredScenario.of(
+                    sharedRate == null ? tree.bind() : tree.bind().sharing(sharedRate));
         } catch (InvalidInputException notLoaded) {
             return tree.toJson();
         }

@@ -30,11 +30,6 @@ public record RunPlan(FaultPlan faults, List<ScheduledAction> administration) {
         return new RunPlan(faults(scenario, deployment, seed), administration(scenario, deployment, seed));
     }
 
-    /** Returns the scenario's own faults for an analysis that has no seed. Each count or share has one possible choice of nodes. */
-    public static FaultPlan listed(Scenario scenario) {
-        return SetExpansion.expand(scenario, scenario.faults(), 0);
-    }
-
     private static FaultPlan faults(Scenario scenario, Deployment<?> deployment, long seed) {
         List<Fault> all = new ArrayList<>(
                 SetExpansion.expand(scenario, scenario.faults(), seed).faults());

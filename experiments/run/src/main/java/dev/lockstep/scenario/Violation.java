@@ -54,11 +54,9 @@ public record Violation(
         return text("into the run on real threads");
     }
 
-    /** Returns the text for a violation in a run on real threads or real processes. */
-    @Internal
-    public String textIn(RealResult run) {
-        String log = run.ranOnProcesses() ? detail.substring(summary().length()) : "";
-        return text("into the run on " + run.hostName()) + log;
+    /** Returns the text for a violation in a run on real threads or real processes, without the log that it quotes. */
+    String textOn(String host) {
+        return text("into the run on " + host);
     }
 
     private String text(String whichTime) {

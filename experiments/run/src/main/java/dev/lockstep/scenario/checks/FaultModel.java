@@ -14,7 +14,6 @@ import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.Delivery;
 import dev.lockstep.scenario.Deployment;
 import dev.lockstep.scenario.Liveness;
-import dev.lockstep.scenario.RunPlan;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.faults.AllowedFaults;
 import dev.lockstep.scenario.faults.ClockDrift;
@@ -239,12 +238,11 @@ public final class FaultModel {
 
     private Optional<Duration> healed() {
         return FaultTimes.healed(
-                RunPlan.listed(scenario), scenario.cluster(), Integer.MAX_VALUE, false, deployment.needsNoQuorum());
+                scenario.listedFaults(), scenario.cluster(), Integer.MAX_VALUE, false, deployment.needsNoQuorum());
     }
 
     private long byzantineReplicas() {
-        return FaultTimes.byzantineReplicas(
-                RunPlan.listed(scenario), scenario.cluster(), deployment.recoversByReboot());
+        return FaultTimes.byzantineReplicas(scenario.listedFaults(), scenario.cluster(), deployment.recoversByReboot());
     }
 
     private long replicasLosingData() {
@@ -293,7 +291,7 @@ public final class FaultModel {
      * different node if it targets a role, and a clock fault may be active at any time in the span of its trigger.
      */
     private FaultPlan worstCase() {
-        List<Fault> all = new ArrayList<>(RunPlan.listed(scenario).faults());
+        List<Fault> all = new ArrayList<>(scenario.listedFaults().faults());
         for (Fault trigger : List.copyOf(all)) {
             for (Fault fault : FaultType.handler(trigger).mayInject(trigger)) {
                 if (fault instanceof NodeFault.Clock clock) {

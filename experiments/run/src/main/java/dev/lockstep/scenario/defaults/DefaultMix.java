@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.protocol.Protocol;
-import dev.lockstep.scenario.Scenario;
 import dev.lockstep.workload.OpenLoop;
 import dev.lockstep.workload.OperationKinds;
 import dev.lockstep.workload.OperationMix;
@@ -56,10 +55,10 @@ public final class DefaultMix {
     }
 
     /** Returns whether the kinds of operations in these scenarios depend on the protocol. */
-    static boolean differsAmong(List<Scenario> scenarios) {
+    static boolean differsAmong(List<? extends LoadSetup> scenarios) {
         return scenarios.stream()
                         .collect(Collectors.groupingBy(
-                                Scenario::protocol,
+                                LoadSetup::protocol,
                                 TreeMap::new,
                                 Collectors.mapping(
                                         scenario -> OperationKinds.usedBy(scenario.workload()),

@@ -5,7 +5,6 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.SizedProtocol;
 import dev.lockstep.protocol.Sizing;
 import dev.lockstep.scenario.Protocols;
-import dev.lockstep.scenario.Scenario;
 import dev.lockstep.workload.Arrivals;
 import dev.lockstep.workload.OpenLoop;
 import dev.lockstep.workload.Rate;
@@ -42,12 +41,12 @@ public record DefaultRate(String protocol, int nodes, int groups) {
             .thenComparing(rate -> rate.arrivals() != Arrivals.CONSTANT);
 
     /** Returns the default rate of a scenario: its own, or the one that it shares. */
-    public static DefaultRate of(Scenario scenario) {
+    public static DefaultRate of(LoadSetup scenario) {
         return new DefaultRate(scenario.protocol(), scenario.nodes(), scenario.groups()).orShared(scenario.unset());
     }
 
     /** Returns the rate that these scenarios must share, or empty if their defaults do not differ. */
-    public static Optional<DefaultRate> sharedBy(List<Scenario> scenarios) {
+    public static Optional<DefaultRate> sharedBy(List<? extends LoadSetup> scenarios) {
         return lowestIfDifferent(scenarios.stream()
                 .filter(DefaultRate::canShare)
                 .map(DefaultRate::of)
@@ -62,22 +61,17 @@ public record DefaultRate(String protocol, int nodes, int groups) {
     }
 
     /** Returns whether a scenario has operations at a default rate. */
-    public static boolean canShare(Scenario scenario) {
+    public static boolean canShare(LoadSetup scenario) {
         return DefaultWorkload.hasDefaultRate(scenario);
     }
 
     /** Returns the rate that a scenario shares with others, if it does. */
-    public static Optional<DefaultRate> sharedIn(Scenario scenario) {
+    public static Optional<DefaultRate> sharedIn(LoadSetup scenario) {
         return canShare(scenario)
                 ? Optional.of(of(scenario))
                         .filter(rate ->
                                 scenario.unset().attached(DefaultRate.class).equals(Optional.of(rate)))
                 : Optional.empty();
-    }
-
-    /** Returns a scenario whose default rate is at most this one, unless it {@linkplain #canShare cannot share} it. */
-    public Scenario shareWith(Scenario scenario) {
-        return canShare(scenario) ? scenario.attaching(this) : scenario;
     }
 
     DefaultRate orShared(UnsetFields unset) {
@@ -120,7 +114,7 @@ public record DefaultRate(String protocol, int nodes, int groups) {
     }
 
     /** Returns the assignments that keep a scenario's shared load outside its study. */
-    public static List<String> sharedAssignments(Scenario scenario) {
+    public static List<String> sharedAssignments(LoadSetup scenario) {
         return sharedIn(scenario).stream()
                 .flatMap(rate -> DefaultWorkload.loopsAtDefaultRate(scenario).stream()
                         .flatMap(loop ->

@@ -7,7 +7,6 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.protocol.SizedProtocol;
 import dev.lockstep.scenario.Protocols;
-import dev.lockstep.scenario.Scenario;
 import dev.lockstep.workload.OpenLoop;
 import dev.lockstep.workload.OperationKinds;
 import dev.lockstep.workload.OperationMix;
@@ -51,32 +50,32 @@ public final class DefaultWorkload {
     }
 
     /** Returns whether the arrivals follow the default rate. */
-    public static boolean hasDefaultArrivals(Scenario scenario) {
+    public static boolean hasDefaultArrivals(LoadSetup scenario) {
         return loopsAtDefaultRate(scenario).stream().anyMatch(loop -> hasDefaultArrivals(scenario, loop));
     }
 
-    static boolean hasDefaultArrivals(Scenario scenario, String loop) {
+    static boolean hasDefaultArrivals(LoadSetup scenario, String loop) {
         return isUsedBy(scenario) || scenario.unset().contains(loop + OmittedLoad.ARRIVALS);
     }
 
     /** Returns the paths of the open loops whose rate the user has not set. */
-    static List<String> loopsAtDefaultRate(Scenario scenario) {
+    static List<String> loopsAtDefaultRate(LoadSetup scenario) {
         return isUsedBy(scenario) ? List.of(OPEN_LOOP) : OmittedLoad.loopsWithoutRate(scenario.unset());
     }
 
     /** Returns whether a scenario has clients and sets no workload. */
-    public static boolean isUsedBy(Scenario scenario) {
+    public static boolean isUsedBy(LoadSetup scenario) {
         return scenario.clients() > 0 && scenario.unset().contains(FIELD);
     }
 
-    static boolean hasDefaultRate(Scenario scenario) {
+    static boolean hasDefaultRate(LoadSetup scenario) {
         return isUsedBy(scenario)
                 ? !scenario.workload().equals(OperationKinds.IDLE)
                 : scenario.clients() > 0 && !loopsAtDefaultRate(scenario).isEmpty();
     }
 
     /** Returns the most replicas per group with which a scenario may run. Setting a rate or duration lifts the limit. */
-    public static int maxReplicas(Scenario scenario) {
+    public static int maxReplicas(LoadSetup scenario) {
         return DefaultRate.canShare(scenario)
                         && scenario.unset().contains("duration")
                         && Protocols.named(scenario.protocol()) instanceof SizedProtocol sized
@@ -89,7 +88,7 @@ public final class DefaultWorkload {
      *
      * @throws InvalidInputException with a size that fits, and the settings that run it anyway
      */
-    public static void requireAffordable(Scenario scenario) {
+    public static void requireAffordable(LoadSetup scenario) {
         long maxNodes = (long) maxReplicas(scenario) * scenario.groups();
         if (scenario.nodes() > maxNodes) {
             throw new InvalidInputException("nodes=" + scenario.nodes() + " must be at most " + maxNodes + " for "
@@ -101,7 +100,7 @@ public final class DefaultWorkload {
     }
 
     /** Returns a note if the default rate was lowered for this scenario. */
-    public static Optional<String> note(Scenario scenario) {
+    public static Optional<String> note(LoadSetup scenario) {
         if (!hasDefaultRate(scenario) || isSameLoad(scenario.workload(), USUAL)) {
             return Optional.empty();
         }
@@ -114,17 +113,17 @@ public final class DefaultWorkload {
     }
 
     /** Returns a warning if scenarios that are compared have different loads because a default was adapted. */
-    public static Optional<String> differenceAmong(List<Scenario> scenarios) {
+    public static Optional<String> differenceAmong(List<? extends LoadSetup> scenarios) {
         boolean isAdapted =
                 scenarios.stream().anyMatch(scenario -> isUsedBy(scenario) && !isSameLoad(scenario.workload(), USUAL));
         // an arm that sets a field other than the rate differs on purpose
-        List<Scenario> others = scenarios.stream()
+        List<? extends LoadSetup> others = scenarios.stream()
                 .filter(scenario -> isUsedBy(scenario) || !hasDefaultRate(scenario))
                 .toList();
         boolean differs = isAdapted && differ(others, scenario -> Workloads.withFixedStart(scenario.workload()));
         if (differs && differ(others, DefaultWorkload::withoutDefaultMix)) {
             return Optional.of("these runs have different loads, because the default workload depends on "
-                    + (differ(scenarios, Scenario::groups) ? "groups, " : "")
+                    + (differ(scenarios, LoadSetup::groups) ? "groups, " : "")
                     + "protocol and nodes; set workload in all of them to compare them under the same load");
         }
         return differs || DefaultMix.differsAmong(scenarios)
@@ -133,7 +132,7 @@ public final class DefaultWorkload {
                 : Optional.empty();
     }
 
-    private static Workload withoutDefaultMix(Scenario scenario) {
+    private static Workload withoutDefaultMix(LoadSetup scenario) {
         Workload load = Workloads.withFixedStart(scenario.workload());
         return DefaultRate.canShare(scenario) && load instanceof OpenLoop open
                 ? open.withOperations(USUAL.operations())
@@ -145,7 +144,7 @@ public final class DefaultWorkload {
         return Workloads.withFixedStart(first).equals(Workloads.withFixedStart(second));
     }
 
-    private static boolean differ(List<Scenario> scenarios, Function<Scenario, Object> property) {
+    private static boolean differ(List<? extends LoadSetup> scenarios, Function<LoadSetup, Object> property) {
         return scenarios.stream().map(property).distinct().count() > 1;
     }
 }

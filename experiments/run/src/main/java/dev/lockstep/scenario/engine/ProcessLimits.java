@@ -7,7 +7,6 @@ import dev.lockstep.fault.LinkFault;
 import dev.lockstep.network.NetworkConfig;
 import dev.lockstep.scenario.ReplicaNics;
 import dev.lockstep.scenario.ReplicaSettings;
-import dev.lockstep.scenario.RunPlan;
 import dev.lockstep.scenario.Scenario;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +42,7 @@ final class ProcessLimits {
         for (int i = 0; i < faults.size(); i++) {
             Fault fault = faults.get(i);
             if (!isSupported(fault)) {
-                boolean isListed = i < RunPlan.listed(scenario).size();
+                boolean isListed = i < scenario.listedFaults().size();
                 String field = isListed ? "faults[" + i + "]=" : "the random fault ";
                 throw new IllegalArgumentException(field + fault.text(scenario.cluster())
                         + " must run in virtual time: " + SUPPORTED + advice(fault, isListed));

@@ -4,7 +4,6 @@ import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.fault.NodeFault;
 import dev.lockstep.scenario.FaultAssumptions;
-import dev.lockstep.scenario.Scenario;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -27,7 +26,7 @@ public final class ClockDrift {
      * Returns the fraction by which one clock may run faster than another. The scenario's limit replaces that
      * of the protocol, even one on which the protocol relies: the scenario then tests what a broken assumption costs.
      */
-    public static double tolerated(Scenario scenario) {
+    public static double tolerated(ClusterSetup scenario) {
         FaultAssumptions model = scenario.faultModel();
         Double stated = model == null ? null : model.clockDrift();
         return stated == null ? scenario.deployment().toleratedClockDrift() : stated;

@@ -8,7 +8,6 @@ import dev.lockstep.fault.NodeFault;
 import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.fault.Trigger;
 import dev.lockstep.scenario.FaultAssumptions;
-import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.faults.NodeSets.Victim;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,7 +48,7 @@ final class FaultBudget {
     }
 
     /** Creates an unused budget for the faults of a plan, whose heals and restarts must all remain. */
-    FaultBudget(Scenario scenario, FaultAssumptions model, NodeSets sets, FaultPlan plan) {
+    FaultBudget(ClusterSetup scenario, FaultAssumptions model, NodeSets sets, FaultPlan plan) {
         this.model = model;
         this.sets = sets;
         this.plan = plan;

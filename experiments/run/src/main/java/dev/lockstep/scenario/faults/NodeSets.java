@@ -9,7 +9,6 @@ import dev.lockstep.fault.Trigger;
 import dev.lockstep.groups.GroupIds;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.NodeKinds;
-import dev.lockstep.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -40,7 +39,7 @@ final class NodeSets {
         }
     }
 
-    NodeSets(Scenario scenario) {
+    NodeSets(ClusterSetup scenario) {
         this.ids = GroupIds.of(scenario.groups(), scenario.cluster());
         this.one = ids.one();
     }

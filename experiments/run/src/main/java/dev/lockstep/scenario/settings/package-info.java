@@ -1,5 +1,5 @@
 /**
- * Binds the fields of a file or builder to a scenario, and keeps what the user has set through later changes.
+ * The steps that apply an assignment, a change of protocol or a call of the builder to the fields that a user has written.
  *
  * <p>Its types are internal.
  */

@@ -31,8 +31,7 @@ import dev.lockstep.fault.RestartTurn;
 import dev.lockstep.fault.Trigger;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Cluster;
-import dev.lockstep.scenario.DefaultDuration;
-import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.faults.ClusterSetup;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,7 +54,8 @@ public final class FaultExpansion {
     /** A run stores each fault as a record, as an entry of the injector, as a window with its text, and as JSON. */
     static final int MIN_BYTES_PER_FAULT = 500;
 
-    private final Scenario scenario;
+    private final ClusterSetup scenario;
+    private final Duration end;
     private final FaultTargets targets;
     private final Behaviours behaviours;
     private final Map<String, FaultSyntax> kinds = FaultSyntax.all();
@@ -66,17 +66,30 @@ public final class FaultExpansion {
     /** Whether a fault on zero nodes is omitted, or stays on the one node with which it was validated. */
     private final boolean omitsEmpty;
 
-    private FaultExpansion(Scenario scenario, boolean isInjected, boolean omitsEmpty) {
+    private FaultExpansion(ClusterSetup scenario, Duration end, boolean isInjected, boolean omitsEmpty) {
         this.omitsEmpty = omitsEmpty;
         this.scenario = scenario;
+        this.end = end;
         this.isInjected = isInjected;
         this.targets = new FaultTargets(scenario, isInjected);
         this.behaviours = new Behaviours(scenario.deployment().behaviours());
     }
 
-    /** Returns the faults that a written list stands for. An error names the position in that list. */
-    public static FaultPlan expand(Scenario scenario, JsonNode written) {
-        return new FaultExpansion(scenario, false, true).entries(FAULTS, written);
+    /** Returns the faults that a written list stands for in a run that ends at this time. An error names the position in that list. */
+    public static FaultPlan expand(ClusterSetup scenario, Duration end, JsonNode written) {
+        return new FaultExpansion(scenario, end, false, true).entries(FAULTS, written);
+    }
+
+    /** Rejects a fault that would begin after the end of the run. */
+    public static void requireBefore(List<Fault> faults, Duration duration) {
+        for (int i = 0; i < faults.size(); i++) {
+            if (faults.get(i).at().compareTo(duration) >= 0) {
+                throw new IllegalArgumentException("faults[" + i + "].at="
+                        + DurationText.format(faults.get(i).at())
+                        + " must be before the end of the run, duration=" + DurationText.format(duration) + " ("
+                        + faults.get(i).text() + ")");
+            }
+        }
     }
 
     private FaultPlan entries(String path, JsonNode list) {
@@ -137,11 +150,11 @@ public final class FaultExpansion {
         }
         if (kind.type() == Trigger.class && fields.get(FaultSyntax.INJECT) instanceof ArrayNode list) {
             String listPath = path + "." + FaultSyntax.INJECT;
-            FaultPlan faults = new FaultExpansion(scenario, true, true).entries(listPath, list);
+            FaultPlan faults = new FaultExpansion(scenario, end, true, true).entries(listPath, list);
             boolean injectsNothing = faults.size() == 0 && !list.isEmpty();
             if (injectsNothing) {
                 // the trigger is validated before it is omitted, and needs a fault for that
-                faults = new FaultExpansion(scenario, true, false).entries(listPath, list);
+                faults = new FaultExpansion(scenario, end, true, false).entries(listPath, list);
             }
             try {
                 // check the count first, because copying too many faults takes seconds
@@ -165,7 +178,7 @@ public final class FaultExpansion {
             plan.requireGroups(scenario.groups());
             FaultTypeNames.require(scenario.protocol(), plan.faults());
             FaultTransports.require(scenario, plan.faults());
-            ScenarioValidation.checkFaultTimes(plan.faults(), DefaultDuration.orSetIn(scenario));
+            requireBefore(plan.faults(), end);
         } catch (IllegalArgumentException e) {
             throw new InvalidInputException(String.valueOf(e.getMessage()).replaceFirst("^faults\\[\\d+]", path), e);
         }
@@ -341,7 +354,6 @@ public final class FaultExpansion {
 
     private FaultPlan repeated(FaultSyntax kind, FaultPlan once, ObjectNode fields) {
         FaultSyntax.Repetition repetition = LockstepMapper.json().bind(fields, FaultSyntax.Repetition.class);
-        Duration end = DefaultDuration.orSetIn(scenario);
         Fault lastFault = once.faults().get(once.size() - 1);
         Duration last = lastFault.at();
         if (kind.type() == FaultSyntax.RollingRestart.class) {

@@ -15,7 +15,7 @@ import dev.lockstep.fault.RegionTargets;
 import dev.lockstep.fault.Trigger;
 import dev.lockstep.groups.GroupIds;
 import dev.lockstep.protocol.Cluster;
-import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.faults.ClusterSetup;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -60,7 +60,7 @@ final class FaultTargets {
      * Creates the parser for a scenario. In a fault that a trigger injects, it also accepts {@code self} and
      * {@code peer}.
      */
-    FaultTargets(Scenario scenario, boolean isInjected) {
+    FaultTargets(ClusterSetup scenario, boolean isInjected) {
         this.cluster = scenario.cluster();
         this.ids = GroupIds.of(scenario.groups(), cluster);
         this.group = NO_GROUP;

@@ -11,7 +11,6 @@ import dev.lockstep.data.UnknownField;
 import dev.lockstep.data.UnsetFields;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.RecordClass;
-import dev.lockstep.scenario.Scenario;
 import dev.lockstep.workload.Workload;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -32,19 +31,24 @@ public final class FieldHints {
     private final List<String> paths = new ArrayList<>();
     private final Set<Class<?>> above = new HashSet<>();
 
-    private FieldHints(Class<?> options) {
+    private FieldHints(Class<?> root, Class<?> options) {
         for (String owner : List.of(ShortFields.NETWORK, ShortFields.WORKLOAD)) {
             ShortFields.namesIn(owner).forEach(name -> paths.add(owner + "." + name));
         }
-        visit("", Scenario.class);
+        visit("", root);
         visit("options.", options);
     }
 
-    /** Returns an error with the hint, or the same error if it is about something else. */
-    public static InvalidInputException addTo(InvalidInputException error, JsonNode fields, Class<?> options) {
+    /**
+     * Returns an error with the hint, or the same error if it is about something else.
+     *
+     * @param root the record to which the fields were bound
+     */
+    public static InvalidInputException addTo(
+            InvalidInputException error, JsonNode fields, Class<?> root, Class<?> options) {
         return UnknownField.of(error)
                 .flatMap(field ->
-                        new FieldHints(options).within(field.path()).map(hints -> hints.explain(field, fields)))
+                        new FieldHints(root, options).within(field.path()).map(hints -> hints.explain(field, fields)))
                 .map(message -> new InvalidInputException(message, error))
                 .orElse(error);
     }

@@ -8,7 +8,7 @@ import dev.lockstep.groups.GroupIds;
 import dev.lockstep.network.Topology;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.scenario.Machines;
-import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.faults.ClusterSetup;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
@@ -29,11 +29,11 @@ final class Layout {
     static final String MACHINE = "machine";
     static final List<String> SELECTORS = List.of("region", "regions", "zone", "zones", MACHINE, "machines");
 
-    private final Scenario scenario;
+    private final ClusterSetup scenario;
     private final Cluster cluster;
     private final int groupSize;
 
-    Layout(Scenario scenario) {
+    Layout(ClusterSetup scenario) {
         this.scenario = scenario;
         this.cluster = scenario.cluster();
         this.groupSize = GroupIds.of(scenario.groups(), new Cluster(scenario.nodes(), 0))
@@ -41,7 +41,7 @@ final class Layout {
                 .replicas();
     }
 
-    Scenario scenario() {
+    ClusterSetup scenario() {
         return scenario;
     }
 

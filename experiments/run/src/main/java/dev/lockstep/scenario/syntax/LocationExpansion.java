@@ -12,7 +12,7 @@ import dev.lockstep.network.Topology;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.RecordClass;
 import dev.lockstep.scenario.Machines;
-import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.faults.ClusterSetup;
 import java.lang.reflect.ParameterizedType;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -41,7 +41,7 @@ public final class LocationExpansion {
     private static final Pattern MACHINE_NAME = Pattern.compile("machine (-?\\d{1,9})");
 
     private final ObjectNode root;
-    private final Function<ObjectNode, Scenario> bindCluster;
+    private final Function<ObjectNode, ClusterSetup> bindCluster;
     private final List<Location> witnesses = new ArrayList<>();
     private final List<Location> priorities = new ArrayList<>();
     private Layout layout;
@@ -49,7 +49,7 @@ public final class LocationExpansion {
     /** Some machines, with the field that names them and the priority that it gives them. */
     private record Location(String field, BitSet machines, boolean isRegion, int priority) {}
 
-    private LocationExpansion(ObjectNode root, Function<ObjectNode, Scenario> bindCluster) {
+    private LocationExpansion(ObjectNode root, Function<ObjectNode, ClusterSetup> bindCluster) {
         this.root = root;
         this.bindCluster = bindCluster;
         this.layout = new Layout(bindCluster.apply(root));
@@ -61,7 +61,7 @@ public final class LocationExpansion {
      * @param bindCluster binds the protocol, size, machines and network of such fields
      * @throws IllegalArgumentException if a location does not exist, or the replicas cannot be placed accordingly
      */
-    public static ObjectNode expand(ObjectNode fields, Function<ObjectNode, Scenario> bindCluster) {
+    public static ObjectNode expand(ObjectNode fields, Function<ObjectNode, ClusterSetup> bindCluster) {
         if (!hasLocations(fields, WITNESSES) && !hasLocations(fields, PRIORITIES) && !hasLocatedOverrides(fields)) {
             return fields;
         }
@@ -236,7 +236,7 @@ public final class LocationExpansion {
     }
 
     private void alignGroups() {
-        Scenario scenario = layout.scenario();
+        ClusterSetup scenario = layout.scenario();
         Machines machines = scenario.machines();
         boolean areRegions = locations().stream().allMatch(Location::isRegion);
         Topology.Regions regions = scenario.network().topology() instanceof Topology.Regions named ? named : null;

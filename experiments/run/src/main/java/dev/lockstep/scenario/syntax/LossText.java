@@ -10,7 +10,7 @@ import dev.lockstep.network.NetworkConfig;
 import dev.lockstep.network.TransportUse;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.SpreadMeasure;
-import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.faults.ClusterSetup;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
@@ -26,8 +26,9 @@ public final class LossText {
     private LossText() {}
 
     /** Returns a phrase such as {@code 0 to 5 % loss over UDP}; empty if no network loses messages. */
-    public static String ofNetworks(List<Scenario> scenarios) {
-        List<NetworkConfig> networks = scenarios.stream().map(Scenario::network).toList();
+    public static String ofNetworks(List<? extends ClusterSetup> scenarios) {
+        List<NetworkConfig> networks =
+                scenarios.stream().map(ClusterSetup::network).toList();
         return phrase(
                 Stream.of(
                         range(networks, NetworkConfig::loss, "loss"),
@@ -38,7 +39,7 @@ public final class LossText {
     }
 
     /** Like {@link #ofNetworks}, for the links that the listed faults degrade. */
-    public static String ofFaults(List<Scenario> scenarios) {
+    public static String ofFaults(List<? extends ClusterSetup> scenarios) {
         List<Degrade> faults =
                 scenarios.stream().flatMap(LossText::degradations).toList();
         return phrase(
@@ -50,7 +51,7 @@ public final class LossText {
     }
 
     /** Returns a note if links retransmit the lost messages of a protocol that is designed for datagrams. */
-    public static Optional<String> note(Scenario scenario) {
+    public static Optional<String> note(ClusterSetup scenario) {
         boolean isHidden = scenario.network().retransmission().attempts() != 0
                 && !(ofNetworks(List.of(scenario)).isEmpty()
                         && ofFaults(List.of(scenario)).isEmpty())
@@ -65,7 +66,7 @@ public final class LossText {
                 : Optional.empty();
     }
 
-    private static Stream<Degrade> degradations(Scenario scenario) {
+    private static Stream<Degrade> degradations(ClusterSetup scenario) {
         return scenario.faults().flattened().filter(Degrade.class::isInstance).map(Degrade.class::cast);
     }
 
@@ -94,7 +95,7 @@ public final class LossText {
         return use.mixed() != null && use.ordering() == LinkOrdering.DATAGRAM ? LinkTransport.DATAGRAM : use.only();
     }
 
-    private static String transport(Scenario scenario, @Nullable LinkTransport selected) {
+    private static String transport(ClusterSetup scenario, @Nullable LinkTransport selected) {
         LinkTransport only = selected == null ? ofLinks(FaultTransports.of(scenario)) : selected;
         String stream = scenario.network().retransmission().attempts() == 0 ? "TCP without retransmission" : "TCP";
         if (only == null) {

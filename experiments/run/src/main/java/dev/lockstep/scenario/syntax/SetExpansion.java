@@ -20,7 +20,7 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.random.Mix;
-import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.faults.ClusterSetup;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -48,14 +48,14 @@ public final class SetExpansion {
     private long faultCount;
     private long targetCount;
 
-    private SetExpansion(Scenario scenario, long seed) {
+    private SetExpansion(ClusterSetup scenario, long seed) {
         this.cluster = scenario.cluster();
         this.targets = new FaultTargets(scenario, false);
         this.seed = seed;
     }
 
     /** Returns a plan with the nodes that this seed selects. */
-    public static FaultPlan expand(Scenario scenario, FaultPlan plan, long seed) {
+    public static FaultPlan expand(ClusterSetup scenario, FaultPlan plan, long seed) {
         return setsIn(plan).isEmpty() ? plan : new FaultPlan(flat(byFault(scenario, plan, seed)));
     }
 
@@ -64,7 +64,7 @@ public final class SetExpansion {
      *
      * @throws IllegalArgumentException if a set does not fit the cluster
      */
-    public static List<List<Fault>> byFault(Scenario scenario, FaultPlan plan, long seed) {
+    public static List<List<Fault>> byFault(ClusterSetup scenario, FaultPlan plan, long seed) {
         return setsIn(plan).isEmpty()
                 ? plan.faults().stream().map(List::of).toList()
                 : new SetExpansion(scenario, seed).expandAll("faults", plan.faults(), Duration.ZERO);
@@ -76,7 +76,7 @@ public final class SetExpansion {
      *
      * @throws IllegalArgumentException if the target is a role or does not fit the cluster
      */
-    public static List<NodeTarget> select(Scenario scenario, String field, NodeTarget nodes, long seed) {
+    public static List<NodeTarget> select(ClusterSetup scenario, String field, NodeTarget nodes, long seed) {
         FaultTargets targets = new FaultTargets(scenario, false);
         try {
             NodeSet set = targets.setOf(nodes);
@@ -111,7 +111,7 @@ public final class SetExpansion {
     }
 
     /** Like {@link FaultPlan#validate}, for a plan that may have sets. */
-    static void validate(Scenario scenario, FaultPlan plan, List<String> roles, Behaviours behaviours) {
+    public static void validate(ClusterSetup scenario, FaultPlan plan, List<String> roles, Behaviours behaviours) {
         Set<String> names = new LinkedHashSet<>(roles);
         if (names.addAll(setsIn(plan))) {
             // first with the faults at the positions that the user knows

@@ -5,7 +5,6 @@ import com.google.common.base.Throwables;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.node.Internal;
-import dev.lockstep.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -27,7 +26,7 @@ public final class TimeOverflow {
      *
      * @throws InvalidInputException naming the scenario's huge durations, if the computation overflows
      */
-    public static <T> T guard(Scenario scenario, Supplier<T> computation) {
+    public static <T> T guard(Record scenario, Supplier<T> computation) {
         try {
             return computation.get();
         } catch (RuntimeException e) {

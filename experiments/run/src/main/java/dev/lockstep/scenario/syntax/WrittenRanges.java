@@ -5,7 +5,7 @@ import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.network.Topology;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.FaultAssumptions;
-import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.faults.ClusterSetup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -44,7 +44,7 @@ public record WrittenRanges(List<String> texts) {
     }
 
     /** Returns the notes on these ranges, and on those that the scenario itself retains. */
-    public List<String> notes(Scenario scenario) {
+    public List<String> notes(ClusterSetup scenario) {
         List<NodeTarget> targets = new ArrayList<>();
         scenario.faults().faults().forEach(fault -> targets.addAll(fault.targets()));
         if (scenario.network().topology() instanceof Topology.Regions regions) {
@@ -67,7 +67,7 @@ public record WrittenRanges(List<String> texts) {
                 .toList();
     }
 
-    private static Stream<String> note(String text, boolean isOfEachGroup, Scenario scenario) {
+    private static Stream<String> note(String text, boolean isOfEachGroup, ClusterSetup scenario) {
         Matcher range = RANGE.matcher(text);
         if (!range.matches()) {
             return Stream.empty();

@@ -89,7 +89,7 @@ final class RealFindings {
 
     private static Stream<String> violations(Run run) {
         return Stream.concat(
-                run.real.violations().stream().map(violation -> violation.textIn(run.real)),
+                run.real.violations().stream().map(run.real::textOf),
                 Stream.ofNullable(run.virtual)
                         .flatMap(virtual -> virtual.violations().stream())
                         .map(violation -> violation.text()));

@@ -1,4 +1,4 @@
-package dev.lockstep.scenario.syntax;
+package dev.lockstep.scenario;
 
 import dev.lockstep.control.ControllerConfig;
 import dev.lockstep.control.ControllerConfig.AdaptiveLoad;
@@ -8,9 +8,6 @@ import dev.lockstep.control.ControllerConfig.Recorded;
 import dev.lockstep.control.ControllerConfig.Tuning;
 import dev.lockstep.control.TransferAction;
 import dev.lockstep.data.DurationText;
-import dev.lockstep.scenario.Deployment;
-import dev.lockstep.scenario.LiveOptions;
-import dev.lockstep.scenario.Scenario;
 import dev.lockstep.workload.WorkloadDriver;
 import java.util.List;
 

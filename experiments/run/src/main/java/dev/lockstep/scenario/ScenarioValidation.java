@@ -1,10 +1,9 @@
-package dev.lockstep.scenario.syntax;
+package dev.lockstep.scenario;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.byzantine.Behaviours;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.fault.CommonRoles;
-import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultIntensity;
 import dev.lockstep.fault.FaultType;
 import dev.lockstep.groups.GroupIds;
@@ -16,17 +15,14 @@ import dev.lockstep.protocol.FlowControlled;
 import dev.lockstep.protocol.Synchrony;
 import dev.lockstep.replication.ReplicaEvent;
 import dev.lockstep.replication.ReplicationProtocol;
-import dev.lockstep.scenario.Deployment;
-import dev.lockstep.scenario.LiveOptions;
-import dev.lockstep.scenario.Liveness;
-import dev.lockstep.scenario.MeasurementWindow;
-import dev.lockstep.scenario.Protocols;
-import dev.lockstep.scenario.RandomAdministration;
-import dev.lockstep.scenario.ReplicaNics;
-import dev.lockstep.scenario.ReplicaSettings;
-import dev.lockstep.scenario.Scenario;
-import dev.lockstep.scenario.ScheduledAction;
 import dev.lockstep.scenario.faults.AllowedFaults;
+import dev.lockstep.scenario.syntax.ExtraReads;
+import dev.lockstep.scenario.syntax.FaultExpansion;
+import dev.lockstep.scenario.syntax.FaultTransports;
+import dev.lockstep.scenario.syntax.FaultTypeNames;
+import dev.lockstep.scenario.syntax.ProtocolTypes;
+import dev.lockstep.scenario.syntax.SetExpansion;
+import dev.lockstep.scenario.syntax.TimeOverflow;
 import dev.lockstep.workload.KeyOwnership;
 import dev.lockstep.workload.LoadPeriods;
 import dev.lockstep.workload.Phases;
@@ -39,11 +35,11 @@ import java.util.List;
 import java.util.Objects;
 
 /** Validates the fields of a scenario against each other. Each check throws {@link IllegalArgumentException}. */
-public final class ScenarioValidation {
+final class ScenarioValidation {
 
     private ScenarioValidation() {}
 
-    public static void check(Scenario scenario) {
+    static void check(Scenario scenario) {
         TimeOverflow.guard(scenario, () -> {
             checkFields(scenario);
             return scenario;
@@ -70,7 +66,7 @@ public final class ScenarioValidation {
         SetExpansion.validate(scenario, scenario.faults(), targets, new Behaviours(deployment.behaviours()));
         scenario.faults().requireGroups(scenario.groups());
         FaultTypeNames.require(scenario.protocol(), scenario.faults().faults());
-        checkFaultTimes(scenario.faults().faults(), scenario.duration());
+        FaultExpansion.requireBefore(scenario.faults().faults(), scenario.duration());
         FaultTransports.require(scenario, scenario.faults().faults());
         checkHealthIsKnown(scenario, deployment);
         checkRoundsAreVisible(scenario, deployment);
@@ -100,7 +96,7 @@ public final class ScenarioValidation {
     }
 
     /** Rejects the limits of a fault model that do not say to which nodes they apply. */
-    public static void requireNamedNodes(JsonNode faultModel) {
+    static void requireNamedNodes(JsonNode faultModel) {
         JsonNode maxDown = faultModel.path("maxDown");
         if (maxDown.isNumber()) {
             throw new IllegalArgumentException("faultModel.maxDown=" + maxDown
@@ -243,17 +239,6 @@ public final class ScenarioValidation {
                 intensity.byzantine().replicas(deployment.survivedByzantine());
             } catch (IllegalArgumentException e) {
                 throw new IllegalArgumentException("randomFaults." + e.getMessage(), e);
-            }
-        }
-    }
-
-    static void checkFaultTimes(List<Fault> faults, Duration duration) {
-        for (int i = 0; i < faults.size(); i++) {
-            if (faults.get(i).at().compareTo(duration) >= 0) {
-                throw new IllegalArgumentException("faults[" + i + "].at="
-                        + DurationText.format(faults.get(i).at())
-                        + " must be before the end of the run, duration=" + DurationText.format(duration) + " ("
-                        + faults.get(i).text() + ")");
             }
         }
     }

@@ -1,10 +1,7 @@
-package dev.lockstep.scenario.syntax;
+package dev.lockstep.scenario;
 
 import dev.lockstep.network.Topology;
 import dev.lockstep.protocol.Cluster;
-import dev.lockstep.scenario.Disk;
-import dev.lockstep.scenario.ReplicaSettings;
-import dev.lockstep.scenario.Scenario;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
