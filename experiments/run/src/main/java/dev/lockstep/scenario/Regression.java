@@ -112,18 +112,17 @@ public final class Regression {
         if (check.isWait() && operations.invoked() > 0 && operations.succeeded() == operations.invoked()) {
             return true;
         }
-        Scenario longer = scenario.frozen().toBuilder()
-                .duration(scenario.duration().plus(EXTENSION))
-                .unvalidated();
+        Scenario longer =
+                scenario.edit().duration(scenario.duration().plus(EXTENSION)).toScenario();
         RunResult repeat = Runner.prepare(longer, result.seed()).likelyToFail().execute(progress);
         // A shrunk script leaves the cluster idle. A load can also hide a bug, so the idle run must not fail first.
         if (repeat.held()
                 && checkIn.apply(longer, repeat.checks()).examinedNothing()
                 && longer.clients() > 0
                 && longer.workload() instanceof Script script) {
-            longer = longer.toBuilder()
+            longer = longer.edit()
                     .workload(withLightLoad(script, scenario.duration()))
-                    .unvalidated();
+                    .toScenario();
             repeat = Runner.prepare(longer, result.seed()).likelyToFail().execute(progress);
         }
         return repeat.held()
