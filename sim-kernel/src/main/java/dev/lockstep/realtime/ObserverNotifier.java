@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** Delivers events to the observers and to the event record, with non-decreasing timestamps. */
 final class ObserverNotifier {
 
-    private final Audiences audiences;
+    private Audiences audiences;
     private final @Nullable EventRecord record;
     /** The observers that are part of the code under test. */
     private final List<Observer> underTest;
@@ -29,6 +29,12 @@ final class ObserverNotifier {
     /** Returns the timestamp to report for an event that occurred at the given time. */
     long timeFor(long timeNanos) {
         return Math.max(lastNanos, timeNanos);
+    }
+
+    /** Delivers all further events to these observers alone, and to the event record. */
+    void replace(List<Observer> remaining) {
+        audiences = new Audiences(remaining);
+        recorder = null;
     }
 
     void recordTo(Observer target) {

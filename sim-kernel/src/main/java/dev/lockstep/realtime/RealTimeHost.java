@@ -1,5 +1,9 @@
 package dev.lockstep.realtime;
 
+import java.util.EnumSet;
+
+import com.google.common.collect.Maps;
+import com.google.common.collect.ImmutableMap;
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
 import dev.lockstep.host.DiskFate;
@@ -58,6 +62,26 @@ public final class RealTimeHost implements Host, AutoCloseable {
     private final @Nullable HeapProbe heapProbe;
     private final long measureFromNanos;
     private final ThreadConfinement confinement = new ThreadConfinement();
+    private @Nullable Epilogue epilogue;
+
+    /** Null unless an epilogue has begun, which no count includes. */
+    private @Nullable Counts atEnd;
+
+    private record Counts(Traffic traffic, long windowDrops, long inboxDrops, Lateness lateness, List<ImmutableMap<CpuWork, Long>> work) {}
+
+    /** What may follow a run that has reached its end. Its nodes keep running, but nothing is measured. */
+    @Internal
+    public interface Epilogue {
+
+        /** Returns whether the run continues. It is called on the thread of the observers. */
+        boolean isNeeded(long endNanos);
+
+        /** Returns the only observers that receive further events. */
+        List<Observer> observers();
+
+        /** Schedules the actions of the epilogue, one of which must {@link #stop} the host. */
+        void begin(RealTimeHost host);
+    }
 
     RealTimeHost(RealTimeHostBuilder builder) {
         run = new RunState(builder);
@@ -158,6 +182,13 @@ public final class RealTimeHost implements Host, AutoCloseable {
         notifier.recordTo(recorder);
     }
 
+    /** Sets what may follow the run. Call this before the run. */
+    @Internal
+    public void endWith(Epilogue after) {
+        confinement.requireNotBegun();
+        epilogue = after;
+    }
+
     /** Lets the run last at least until a time. Only an observer or an action may call this. */
     @Internal
     public void extendRun(long untilNanos) {
@@ -181,19 +212,19 @@ public final class RealTimeHost implements Host, AutoCloseable {
     /** Returns the network traffic so far. */
     public Traffic traffic() {
         confinement.requireAccess();
-        return router.trafficSnapshot();
+        return atEnd == null ? router.trafficSnapshot() : atEnd.traffic;
     }
 
     /** Returns how many of the messages dropped as {@code QUEUE_FULL} met a full receive window. */
     @Internal
     public long windowDrops() {
-        return router.drops(Inbox.Admission.FULL_WINDOW);
+        return atEnd == null ? router.drops(Inbox.Admission.FULL_WINDOW) : atEnd.windowDrops;
     }
 
     /** Returns how many of them met an inbox at its limit. */
     @Internal
     public long inboxDrops() {
-        return router.drops(Inbox.Admission.FULL_INBOX);
+        return atEnd == null ? router.drops(Inbox.Admission.FULL_INBOX) : atEnd.inboxDrops;
     }
 
     /** Returns the number of events that were {@linkplain RealTimeHostBuilder#streamRecordTo streamed} so far. */
@@ -258,7 +289,7 @@ public final class RealTimeHost implements Host, AutoCloseable {
     /** Returns how late messages were delivered since measurement began. */
     public Lateness lateness() {
         confinement.requireAccess();
-        return Lateness.of(router.lateness().copy());
+        return atEnd == null ? Lateness.of(router.lateness().copy()) : atEnd.lateness;
     }
 
     /**
@@ -266,7 +297,8 @@ public final class RealTimeHost implements Host, AutoCloseable {
      */
     public long work(int node, CpuWork kind) {
         confinement.requireAccess();
-        return handle(node).work(kind);
+        NodeHandle handle = handle(node);
+return atEnd == null ? handle.work(kind) : atEnd.work.get(node).getOrDefault(kind, 0L);
     }
 
     @Override
@@ -427,9 +459,15 @@ public final class RealTimeHost implements Host, AutoCloseable {
             if (heapProbe != null && durationNanos - measureFromNanos >= ProbeSchedule.MIN_SECONDS * NANOS_PER_SECOND) {
                 scheduleProbe(heapProbe, ProbeSchedule.FIRST_SECONDS);
             }
-            monitor.during(() -> coordinator.runUntil(durationNanos), coordinator::events);
+            Epilogue after = epilogue;
+            monitor.during(
+                    () -> coordinator.runUntil(durationNanos, endNanos -> after != null && after.isNeeded(endNanos)),
+                    coordinator::events);
             if (run.termination().failure() == null) {
                 monitor.end();
+            }
+            if (after != null && !run.termination().isOver()) {
+                runEpilogue(after);
             }
         } catch (Throwable failure) {
             run.termination().failCoordinator(coordinator.currentNode(), coordinator.nowNanos(), failure);
@@ -444,11 +482,36 @@ public final class RealTimeHost implements Host, AutoCloseable {
         }
     }
 
+    private void runEpilogue(Epilogue after) {
+        long endNanos = coordinator.nowNanos();
+        atEnd = readCounts();
+        notifier.replace(after.observers());
+        try {
+            after.begin(this);
+            coordinator.runUntil(Long.MAX_VALUE, _ -> false);
+        } finally {
+            coordinator.returnTo(endNanos);
+        }
+    }
+
+    private Counts readCounts() {
+        return new Counts(
+                router.trafficSnapshot(),
+                router.drops(Inbox.Admission.FULL_WINDOW),
+                router.drops(Inbox.Admission.FULL_INBOX),
+                lateness(),
+                handles.stream()
+                        .map(handle -> Maps.toMap(EnumSet.allOf(CpuWork.class), handle::work))
+                        .toList());
+    }
+
     private void scheduleProbe(HeapProbe probe, double seconds) {
         long elapsedNanos = Math.round(seconds * NANOS_PER_SECOND);
         schedule(measureFromNanos + elapsedNanos, host -> {
+            if (atEnd == null) {
             monitor.sampleSuspended(() -> probe.measure(elapsedNanos));
             scheduleProbe(probe, ProbeSchedule.nextSeconds(seconds));
+            }
         });
     }
 

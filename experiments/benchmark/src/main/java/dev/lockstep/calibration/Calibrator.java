@@ -169,9 +169,7 @@ public final class Calibrator {
         progress.accept("checking each load in virtual time");
         Duration length = stageLength();
         for (int clients : base.clients() == 0 ? List.of(0) : CLIENTS) {
-            Scenario first = checked(clients, length);
-            ProlongedRuns.untilProgressIsDecided(
-                            first, length, simulate(first), longer -> simulate(checked(clients, longer)))
+            simulate(checked(clients, length))
                     .undecided()
                     .forEach(open -> progress.accept(open.text()));
         }

@@ -54,7 +54,7 @@ final class SteadyExperiment {
         Run run = trial.prepare(scenario, staleReads);
         RunResult result = trial.run(run);
         SweepRun measured = trial.lastRun();
-        boolean held = holdsWhenProlonged(plan, trial, cluster, length, result);
+        boolean held = result.held();
         if (!held || result.operations().succeeded() == 0) {
             String reason = held ? Trial.NO_SUCCESS : Trial.CHECK_FAILED;
             trial.omit(COSTS, reason);
@@ -129,7 +129,7 @@ final class SteadyExperiment {
         Duration length = plan.schedule().unit();
         RunResult result = trial.run(loaded(cluster, plan, length));
         SweepRun measured = trial.lastRun();
-        boolean held = holdsWhenProlonged(plan, trial, cluster, length, result);
+        boolean held = result.held();
         Map<String, Number> metrics = held ? MetricValues.of(result) : Map.of();
         for (Criterion criterion : List.of(Criterion.LATENCY_P50, Criterion.MESSAGES)) {
             trial.put(
@@ -138,17 +138,6 @@ final class SteadyExperiment {
                     held ? Trial.NO_SUCCESS : Trial.CHECK_FAILED);
             trial.observe(criterion.at(cluster.nodes()), measured, criterion.name());
         }
-    }
-
-    /**
-     * Returns whether no check fails. A run that ended with an unserved client is prolonged until the progress check is
-     * decided.
-     */
-    private static boolean holdsWhenProlonged(
-            ScorecardPlan plan, Trial trial, Scenario cluster, Duration length, RunResult result) {
-        return ProlongedRuns.untilProgressIsDecided(
-                        cluster, length, result, longer -> trial.run(loaded(cluster, plan, longer)))
-                .held();
     }
 
     private static Scenario loaded(Scenario cluster, ScorecardPlan plan, Duration length) {

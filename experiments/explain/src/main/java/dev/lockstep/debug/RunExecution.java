@@ -46,6 +46,7 @@ final class RunExecution implements DispatchListener, Observer {
     private final List<Debugger.Sent> sent = new ArrayList<>();
 
     private @Nullable InvariantViolation violation;
+    private boolean isCalm;
     private boolean hasEnded;
 
     /**
@@ -57,7 +58,7 @@ final class RunExecution implements DispatchListener, Observer {
         this.before = before;
         this.words = EventWords.of(scenario, digests, deviations);
         this.run = Runner.prepare(scenario, seed, List.of(this), node -> new SendWatcher(node, sent::add));
-        run.simulation().listen(this);
+        run.showingCalmPhase().simulation().listen(this);
         run.listenToDeviations(deviations);
     }
 
@@ -114,15 +115,20 @@ final class RunExecution implements DispatchListener, Observer {
         }
         long previous = event();
         try {
-            if (run.simulation().step()) {
+            if (!isCalm && run.simulation().step()) {
+                return true;
+            } else if (!isCalm) {
+                // run the end-of-run checks
+                run.simulation().run();
+                isCalm = true;
+            }
+            if (run.stepCalmPhase()) {
                 return true;
             }
-            // run the end-of-run checks
-            run.simulation().run();
         } catch (InvariantViolation e) {
             violation = e;
         }
-        hasEnded = true;
+        close();
         return event() > previous;
     }
 

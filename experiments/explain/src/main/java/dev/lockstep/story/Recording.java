@@ -126,13 +126,19 @@ public final class Recording {
             int events,
             ProgressListener progress) {
         requireRoom("events", events);
-        Recording first = record(suppressedEvent, scenario, seed, ViolationScope.of(expected), events, progress);
+        // the calm phase is recorded only if the run fails in it
+        boolean showsCalmPhase = expected != null && expected.timeNanos() > scenario.duration().toNanos();
+        Recording first = record(suppressedEvent, scenario, seed, ViolationScope.of(expected), events, showsCalmPhase, progress);
+        if (!showsCalmPhase && first.failedInCalmPhase()) {
+            first.recorder.clear();
+            return without(suppressedEvent, scenario, seed, first.violation, events, progress);
+        }
         ViolationScope found = first.scope();
         Stall stall = first.stall().orElse(null);
         if (stall != null && first.recorder.dispatches().get(0).timeNanos() > stall.stoppedNanos()) {
             // events during the stall have displaced the events that caused it
             first.recorder.clear();
-            return record(suppressedEvent, scenario, seed, ViolationScope.of(stall.dated()), events, progress);
+            return record(suppressedEvent, scenario, seed, ViolationScope.of(stall.dated()), events, showsCalmPhase, progress);
         }
         boolean hasMoved = ViolationScope.of(expected).latestNanos() != found.latestNanos();
         if (expected == null
@@ -142,7 +148,7 @@ public final class Recording {
         }
         // The relevant events are known only after the first run, so record again. Only one recording fits in memory.
         first.recorder.clear();
-        return record(suppressedEvent, scenario, seed, found, events, progress);
+        return record(suppressedEvent, scenario, seed, found, events, showsCalmPhase, progress);
     }
 
     private static Recording record(
@@ -151,6 +157,7 @@ public final class Recording {
             long seed,
             ViolationScope scope,
             int events,
+            boolean showsCalmPhase,
             ProgressListener progress) {
         EventRecorder recorder =
                 new EventRecorder(Math.max(events, RecordingBudget.defaultCapacity()), new NotableEvents(scope));
@@ -162,7 +169,7 @@ public final class Recording {
                         seed,
                         List.of(recorder),
                         node -> new EventSuppressingNode(node, recorder, suppressedEvent));
-        return record(run, recorder, recorder, progress, suppressedEvent == NO_EVENT);
+        return record(showsCalmPhase ? run.showingCalmPhase() : run, recorder, recorder, progress, suppressedEvent == NO_EVENT);
     }
 
     /**
@@ -334,7 +341,17 @@ public final class Recording {
     /** Prepares a repetition of the run, or returns null if it cannot be repeated. */
     @Nullable
     Run repetition() {
-        return progress == null ? null : Runner.prepare(run.recordedScenario(), seed(), List.of());
+        if (progress == null) {
+            return null;
+        }
+        Run again = Runner.prepare(run.recordedScenario(), seed(), List.of());
+        return failedInCalmPhase() ? again.showingCalmPhase() : again;
+    }
+
+    private boolean failedInCalmPhase() {
+        return violation != null
+                && violation.event() > result.events()
+                && violation.timeNanos() > scenario().duration().toNanos();
     }
 
     ProgressListener cancellation() {
@@ -479,6 +496,7 @@ public final class Recording {
         for (ObservedEvent observed :
                 Iterables.concat(recorder.notables().inOrder(), indexEvents().all())) {
             boolean hadNoEffect = observed.payload() instanceof FaultEvent fault
+                    && fault.index() < result.faults().size()
                     && !result.faults().get(fault.index()).hadEffect();
             if (!hadNoEffect && isInFailedGroup(observed.node())) {
                 all.put(observed.number(), observed);

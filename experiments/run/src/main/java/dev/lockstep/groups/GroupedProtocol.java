@@ -331,6 +331,11 @@ public final class GroupedProtocol<O extends Record> implements Protocol<O> {
     }
 
     @Override
+    public boolean rejectsRequests(O options, Cluster cluster) {
+        return protocol.rejectsRequests(options, ids(cluster).one());
+    }
+
+    @Override
     public boolean clientsGiveUp(O options, Cluster cluster) {
         return protocol.clientsGiveUp(options, ids(cluster).one());
     }

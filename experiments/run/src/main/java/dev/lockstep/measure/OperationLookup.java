@@ -1,5 +1,9 @@
 package dev.lockstep.measure;
 
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ClientEvent;
@@ -27,6 +31,17 @@ public interface OperationLookup {
                 || event instanceof ClientEvent.Succeeded
                 || event instanceof ClientEvent.Failed
                 || event instanceof ClientEvent.Abandoned;
+    }
+
+    /** Returns a lookup with its own table, which also finds these operations of another. */
+    static OperationLookup continuing(List<TrackedOperation> pending) {
+        Map<Long, TrackedOperation> earlier = new TreeMap<>();
+        pending.forEach(operation -> earlier.put(operation.id(), operation));
+        OperationLookup later = withOwnTable();
+        return (timeNanos, node, event) -> {
+            TrackedOperation operation = later.follow(timeNanos, node, event);
+            return operation != null ? operation : earlier.remove(event.operationId());
+        };
     }
 
     /** Returns a lookup that depends on no other observer. */

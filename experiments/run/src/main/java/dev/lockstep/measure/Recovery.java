@@ -50,7 +50,7 @@ public final class Recovery implements Invariant {
     public record Allowance(TimeLimit limit, Backlog.Order backlog, Duration failuresUntil) {
 
         /** For a deadline that the scenario sets. */
-        public static final Allowance NONE = new Allowance(TimeLimit.FIXED_DEADLINE, Backlog.Order.NONE, Duration.ZERO);
+        public static final Allowance NONE = new Allowance(TimeLimit.SET, Backlog.Order.NONE, Duration.ZERO);
     }
 
     private final Allowance allowance;
@@ -147,9 +147,8 @@ public final class Recovery implements Invariant {
             long nowNanos,
             boolean hasFailed,
             Supplier<InvariantViolation> violation) {
-        Overdue.Facts facts = Overdue.Facts.of(new BitSet(), hasFailed);
-        excuses.require(
-                new Overdue(allowance.limit, boundNanos, operation.startNanos, fromNanos, nowNanos, facts, violation));
+        excuses.require(new Overdue(
+                allowance.limit, boundNanos, operation.startNanos, fromNanos, nowNanos, new BitSet(), hasFailed, violation));
     }
 
     private InvariantViolation failed(AwaitedOperation operation, ProtocolEvent completion) {

@@ -77,7 +77,7 @@ final class TraceLoad implements ClientLoad, HostAction {
     }
 
     private void scheduleNext(Host host) {
-        if (next < lines.rows().size() && dueNanos() < window.stopNanos()) {
+        if (next < lines.rows().size() && dueNanos() < window.stopNanos() && !invoker.isStopped) {
             host.schedule(dueNanos(), this);
         }
     }

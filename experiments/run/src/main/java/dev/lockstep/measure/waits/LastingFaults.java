@@ -84,6 +84,14 @@ final class LastingFaults {
         return open.isEmpty() && ended.isEmpty() && byzantine.isEmpty() && down.isEmpty();
     }
 
+    boolean hasReplicaDown() {
+        return !down.get(0, group.replicas()).isEmpty();
+    }
+
+    int byzantineReplicas() {
+        return byzantine.get(0, group.replicas()).cardinality();
+    }
+
     /** Returns the state of the group's nodes and links. */
     GroupHealth health() {
         GroupHealth health = new GroupHealth(group);

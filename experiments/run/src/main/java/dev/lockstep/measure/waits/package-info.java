@@ -1,10 +1,10 @@
 /**
  * Decides whether a wait is a bug.
  *
- * <p>{@link ClientWaits} is the table of what clients are waiting for. The checks are rules over it: {@link ClientStarvation} and
- * {@link CoreLiveness} here, and {@code Watchdog} and {@code Recovery} in the parent package. A rule reports an
- * {@link Overdue} wait to its {@link Excuses}, and fails unless a row of {@link Excuse} covers it. To pass, {@code progress}
- * also needs {@link ServiceEvidence}.
+ * <p>{@link ClientWaits} is the table of what clients are waiting for, and {@link DisturbedTimes} the record of everything else that
+ * may have kept a group from serving. The check {@code progress} judges the undisturbed times by {@link Starvation} and
+ * {@link FailedRequests}, and the end of a run by {@link Probes}. The checks with deadlines, such as {@link CoreLiveness}, report an
+ * {@link Overdue} wait to their {@link Excuses}.
  *
  * <p>Its types are internal.
  */

@@ -108,6 +108,17 @@ public record CheckLedger(
         return Optional.ofNullable(violation != null && violation.invariant().equals(property) ? reporter : null);
     }
 
+    /** Returns a copy in which the checks that are not undecided have these earlier entries, with their earlier counts. */
+    CheckLedger restoring(List<CheckResult> earlier) {
+        List<CheckResult> all = checks.stream()
+                .map(check -> earlier.stream()
+                        .filter(entry -> entry.name().equals(check.name()) && check.status() != CheckStatus.UNDECIDED)
+                        .findFirst()
+                        .orElse(check))
+                .toList();
+        return new CheckLedger(all, observing, violation, undecided, reporter);
+    }
+
     /** Returns a copy with more entries. They take precedence over entries of the same name and status. */
     CheckLedger with(List<CheckResult> more) {
         List<CheckResult> all = new ArrayList<>(more);

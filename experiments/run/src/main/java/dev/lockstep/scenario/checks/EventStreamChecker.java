@@ -19,14 +19,22 @@ public final class EventStreamChecker implements Observer, CheckActivity {
     private final List<Invariant> invariants;
     private final long seed;
     private final Audiences audiences;
+    private volatile @Nullable Epilogue epilogue;
     private long events;
     private @Nullable Observer thrower;
     private @Nullable InvariantViolation first;
+
+    private record Epilogue(long fromNanos, Audiences audiences) {}
 
     public EventStreamChecker(List<Invariant> invariants, long seed) {
         this.invariants = invariants;
         this.seed = seed;
         this.audiences = new Audiences(List.copyOf(invariants));
+    }
+
+    /** Delivers the events from a time on to these checks alone. Any thread may call this, before it publishes such an event. */
+    public void continueWith(List<Invariant> remaining, long fromNanos) {
+        epilogue = new Epilogue(fromNanos, new Audiences(List.copyOf(remaining)));
     }
 
     /**
@@ -49,7 +57,8 @@ public final class EventStreamChecker implements Observer, CheckActivity {
             return;
         }
         events++;
-        for (Observer invariant : audiences.of(event)) {
+        Epilogue after = epilogue;
+        for (Observer invariant : (after != null && timeNanos >= after.fromNanos ? after.audiences : audiences).of(event)) {
             check(invariant, timeNanos, node, () -> invariant.observe(timeNanos, node, event));
         }
     }

@@ -1,5 +1,8 @@
 package dev.lockstep.scenario.checks;
 
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
+
 import dev.lockstep.check.Invariant;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.check.Undecided;
@@ -9,7 +12,6 @@ import dev.lockstep.measure.waits.Overdue;
 import dev.lockstep.measure.waits.TimeLimit;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ExternalSystem;
-import dev.lockstep.scenario.liveness.RunExcuses;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
@@ -22,20 +24,26 @@ final class ExcusedCheck extends InterceptingCheck {
 
     private final TimeLimit limit;
     private final Excuses excuses;
-    private final long loadEndNanos;
+    private final @Nullable Duration loadEnd;
 
-    private ExcusedCheck(Invariant check, TimeLimit limit, Excuses excuses, Duration loadEnd) {
+    private ExcusedCheck(Invariant check, TimeLimit limit, Excuses excuses, @Nullable Duration loadEnd) {
         super(check);
         this.limit = limit;
         this.excuses = excuses;
-        this.loadEndNanos = loadEnd.toNanos();
+        this.loadEnd = loadEnd;
     }
 
     /** Wraps the check of each group. */
-    static Invariant of(Invariant check, TimeLimit limit, RunExcuses excuses, Duration loadEnd) {
+    static Invariant of(Invariant check, TimeLimit limit, IntFunction<Excuses> excuses) {
+        return GroupIds.wrapEach(
+                check, (part, group, _) -> new ExcusedCheck(part, limit, excuses.apply(Math.max(0, group)), null));
+    }
+
+    /** Wraps the final reads of each group, of whose rules only those about waits have excuses. */
+    static Invariant ofFinalReads(Invariant check, IntFunction<Excuses> excuses, Duration loadEnd) {
         return GroupIds.wrapEach(
                 check,
-                (part, group, asReported) -> new ExcusedCheck(part, limit, excuses.of(Math.max(0, group)), loadEnd));
+                (part, group, _) -> new ExcusedCheck(part, TimeLimit.DERIVED, excuses.apply(Math.max(0, group)), loadEnd));
     }
 
     /** Returns false, because the excuses read the queues of the simulation. */
@@ -53,16 +61,18 @@ final class ExcusedCheck extends InterceptingCheck {
     @Override
     Undecided intercept(InvariantViolation violation, long nowNanos) {
         long fromNanos = nowNanos;
-        if (limit == TimeLimit.FINAL_READS) {
+        if (loadEnd != null) {
             if (!List.of(ExternalSystem.UNAVAILABLE, ExternalSystem.NOT_RECOVERED)
                     .contains(violation.facts().rule())) {
                 throw violation;
             }
-            fromNanos = Math.min(nowNanos, loadEndNanos);
+            fromNanos = Math.min(nowNanos, loadEnd.toNanos());
         }
-        Overdue.Facts facts = Overdue.Facts.of(new BitSet(), false);
-        excuses.require(
-                new Overdue(limit, nowNanos - fromNanos, fromNanos, fromNanos, nowNanos, facts, () -> violation));
-        return excuses.undecided().get(0);
+        excuses.require(new Overdue(
+                limit, nowNanos - fromNanos, fromNanos, fromNanos, nowNanos, new BitSet(), false, () -> violation));
+        Undecided excused = excuses.undecided().getFirst();
+        return loadEnd == null
+                ? excused
+                : new Undecided(excused.check(), excused.about(), 0, excused.reason() + "; increase options.finalReads");
     }
 }

@@ -48,6 +48,10 @@ final class ObserverDelivery {
         return protocolAllows && !hasKnownFailures;
     }
 
+    List<Observer> ofCaller() {
+        return ofCaller;
+    }
+
     /** Returns whether an observer receives its events late, on another thread. */
     boolean isDeferred(Observer observer) {
         // only with partitions is the start of a fault a barrier, at which the deferred observers have caught up

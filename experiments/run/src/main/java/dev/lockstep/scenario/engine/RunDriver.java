@@ -1,5 +1,7 @@
 package dev.lockstep.scenario.engine;
 
+import com.google.common.primitives.Longs;
+
 import dev.lockstep.check.Undecided;
 import dev.lockstep.control.ControllerConfig;
 import dev.lockstep.execution.CompilerDirectives;
@@ -32,7 +34,7 @@ final class RunDriver {
     private static final int SLICES = 200;
 
     /** Events between polls of the listener: a few milliseconds of work. */
-    private static final int POLL_EVENTS = 4_096;
+    static final int POLL_EVENTS = 4_096;
 
     /** Shorter runs gain nothing from threads, and would pay for the repetition of a failure. */
     private static final long LONG_RUN_EVENTS = 1 << 18;
@@ -59,6 +61,9 @@ final class RunDriver {
     private @Nullable RunAhead ahead;
 
     private int slice;
+
+    /** When the load is sampled next. The times are fixed, so that no verdict depends on the number of threads. */
+    private long loadSampleNanos;
 
     /** During a repetition, the number of slices that the first attempt has reported; otherwise 0. */
     private int reportedSlices;
@@ -170,6 +175,9 @@ final class RunDriver {
         RunWorkers workers = new RunWorkers(threads, longRunEvents / ROUNDS_OF_LONG_RUN, supervisor);
         SpareCore spareCore = SpareCore.ofJvm(workers::cpuSeconds);
         executing = Thread.currentThread();
+        loadSampleNanos = wired().checks().needsLoad()
+                ? simulation.nowNanos() + wired().checks().load().intervalNanos()
+                : Long.MAX_VALUE;
         try (workers) {
             for (slice = 1; slice <= SLICES; slice++) {
                 runSlice(
@@ -182,6 +190,9 @@ final class RunDriver {
             }
             settle();
             catchUpChecker(progress);
+            if (wired().checks().needsLoad()) {
+wired().checks().load().sample();
+}
             sampleFinalPhase(simulation);
             StopReason reason = simulation.run();
             reportUnreproducedFailure(reason);
@@ -247,11 +258,11 @@ final class RunDriver {
         return isReached && (untilNanos >= targetNanos || simulation.stopReason() != null);
     }
 
-    /** Pauses wherever the measurement window or a recorder needs a sample, and returns whether the time was reached. */
+    /** Pauses wherever the measurement window, the checks or a recorder need a sample, and returns whether the time was reached. */
     private boolean advanceTowards(long timeNanos) {
         WindowCosts costs = wired().components().measurements().window().costs();
         long sampleNanos = nextSampleNanos();
-        long untilNanos = Math.min(timeNanos, Math.min(sampleNanos, costs.nextSampleNanos()));
+        long untilNanos = Longs.min(timeNanos, sampleNanos, costs.nextSampleNanos(), loadSampleNanos);
         boolean isReached = ahead == null
                 ? wired().simulation().hooks().runSome(untilNanos, POLL_EVENTS)
                 : ahead.advanceTowards(untilNanos, this::arePartitionsIndependent);
@@ -260,6 +271,10 @@ final class RunDriver {
                 ahead.settle();
             }
             costs.sample();
+        }
+        if (isReached && untilNanos == loadSampleNanos) {
+            wired().checks().load().sample();
+            loadSampleNanos += wired().checks().load().intervalNanos();
         }
         if (isReached && wired().simulation().nowNanos() < untilNanos) {
             samplers.clear(); // the run has ended early

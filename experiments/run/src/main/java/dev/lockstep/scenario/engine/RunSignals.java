@@ -1,5 +1,7 @@
 package dev.lockstep.scenario.engine;
 
+import java.util.function.Supplier;
+
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.measure.RunRecorder;
 import dev.lockstep.node.RunRejectedException;
@@ -49,11 +51,22 @@ final class RunSignals {
         return ((ResultRecorder.Source) Objects.requireNonNull(metrics.get(0).recipe())).recorderOf(metrics);
     }
 
-    /** Ends the recording with {@code finish}, and returns the result with the values. */
-    <R> R addTo(R result, Runnable finish, BiFunction<ResultRecorder, R, R> adder) {
-        try {
+    /** Ends the recording. */
+    void finish(Runnable finish) {
+        rejecting(() -> {
             finish.run();
-            return recorder == null ? result : adder.apply(recorder, result);
+            return true;
+        });
+    }
+
+    /** Returns the result with the values of a recording that has ended. */
+    <R> R addTo(R result, BiFunction<ResultRecorder, R, R> adder) {
+        return rejecting(() -> recorder == null ? result : adder.apply(recorder, result));
+    }
+
+    private <R> R rejecting(Supplier<R> step) {
+        try {
+            return step.get();
         } catch (InvalidInputException e) {
             // the cause shows a study that the run has no defect
             throw recorder == null

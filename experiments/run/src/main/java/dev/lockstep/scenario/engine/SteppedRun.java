@@ -161,6 +161,7 @@ public final class SteppedRun {
         if (!components.scenario().checks().hasSetWatchdog()) {
             watchdogs.forEach(ofGroup -> ofGroup.waive(reason));
         }
+        run.omitCalmPhase();
     }
 
     /** Runs an action as the next event. */
@@ -295,11 +296,4 @@ public final class SteppedRun {
         }
     }
 
-    private record Described(String describe, HostAction action) implements HostAction {
-
-        @Override
-        public void run(Host host) {
-            action.run(host);
-        }
-    }
 }

@@ -1,0 +1,270 @@
+package dev.lockstep.measure.waits;
+
+import java.util.Arrays;
+import java.util.BitSet;
+import dev.lockstep.protocol.ClientEvent;
+import dev.lockstep.protocol.Cluster;
+import java.util.function.Consumer;
+import dev.lockstep.data.DurationText;
+import java.util.EnumSet;
+import com.google.common.collect.EvictingQueue;
+import dev.lockstep.check.InvariantViolation;
+import java.util.List;
+import java.util.stream.LongStream;
+import dev.lockstep.host.NodeLifecycle;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import dev.lockstep.protocol.OperationKind;
+import java.util.Optional;
+import java.util.function.Predicate;
+import dev.lockstep.node.ProtocolEvent;
+import java.util.Queue;
+import dev.lockstep.data.RecordCopy;
+import java.util.Set;
+import java.util.stream.Stream;
+import com.google.common.collect.Streams;
+
+import static dev.lockstep.measure.waits.DisturbedTimes.SECOND;
+
+/** What the clients of one group have asked for and received in a run, and what that leaves to a calm phase. */
+public final class Service {
+
+    /** The name of the check. */
+    public static final String NAME = "progress";
+
+    private static final int RECENT = Probes.MIN_IN_A_ROW;
+    private static final int FAILED = RECENT / 2;
+    private static final int PENDING = RECENT / 2;
+    private static final long NEVER = Long.MAX_VALUE;
+
+    private final Cluster group;
+    private final ProgressLimits limits;
+    private final DisturbedTimes disturbances;
+    private final ClientWaits waits = new ClientWaits();
+    private final Starvation starvation;
+    private final FailedRequests failures;
+
+    private final Set<OperationKind> unsupported = EnumSet.noneOf(OperationKind.class);
+    private final Set<OperationKind> servedKinds = EnumSet.noneOf(OperationKind.class);
+    private final BitSet servedSeconds = new BitSet();
+    private final long[] firstServedNanos;
+
+    /** A ring of the latest requests, and of their clients. */
+    private final @Nullable AwaitedOperation[] recent = new AwaitedOperation[RECENT];
+
+    private final int[] recentClients = new int[RECENT];
+    private final Queue<SentRequest> latestFailed = EvictingQueue.create(FAILED);
+
+    private long invoked;
+    private long succeeded;
+    private long latestServedSentNanos;
+    private long endNanos;
+
+    /** A violation, with the reason why it proves no bug, if there is one. */
+    public record Finding(InvariantViolation violation, @Nullable String doubt) {}
+
+    public Service(Cluster group, ProgressLimits limits, DisturbedTimes disturbances) {
+        this.group = group;
+        this.limits = limits;
+        this.disturbances = disturbances;
+        this.starvation = new Starvation(group, limits);
+        this.failures = new FailedRequests(limits);
+        this.firstServedNanos = new long[group.clients()];
+        Arrays.fill(firstServedNanos, NEVER);
+        for (OperationKind kind : OperationKind.values()) {
+            if (Boolean.FALSE.equals(limits.supports(kind))) {
+                unsupported.add(kind);
+            }
+        }
+    }
+
+    /** Applies an event of a client. {@code request} is the one that it begins or ends, if any. */
+    public void follow(long nowNanos, int client, ProtocolEvent event, @Nullable AwaitedOperation request) {
+        if (request == null) {
+            if (event instanceof NodeLifecycle.Crashed || event instanceof NodeLifecycle.Compromised) {
+                starvation.forget(client, nowNanos);
+            }
+            waits.follow(nowNanos, client, event, null);
+        } else if (!unsupported.contains(request.kind())) {
+            if (request.isAwaited()) {
+                ended(nowNanos, request.client(), request, event);
+            }
+            waits.follow(nowNanos, client, event, request);
+            if (request.isAwaited()) {
+                sent(client, request);
+            }
+        }
+    }
+
+    private void sent(int client, AwaitedOperation request) {
+        int slot = (int) (invoked++ % RECENT);
+        recent[slot] = request;
+        recentClients[slot] = client;
+        starvation.sent(client, request);
+        failures.sent(request.startNanos);
+    }
+
+    private void ended(long nowNanos, int client, AwaitedOperation request, ProtocolEvent completion) {
+        int index = client - group.replicas();
+        if (completion instanceof ClientEvent.Succeeded) {
+            succeeded++;
+            firstServedNanos[index] = Math.min(firstServedNanos[index], nowNanos);
+            latestServedSentNanos = Math.max(latestServedSentNanos, request.startNanos);
+            servedSeconds.set((int) (nowNanos / SECOND));
+            starvation.succeeded(client, request, nowNanos);
+            OperationKind kind = request.kind();
+            if (kind != null) {
+                servedKinds.add(kind);
+            }
+        } else {
+            starvation.failed(client, request, nowNanos);
+            latestFailed.add(new SentRequest(client, request));
+            // a failure before the client's first success belongs to the start-up
+            if (request.startNanos >= firstServedNanos[index]) {
+                failures.failed(client, request, nowNanos, completion instanceof ClientEvent.Abandoned);
+            }
+        }
+    }
+
+    /** A protocol that does not declare its operations may reject all of one kind, while it serves others. */
+    private boolean isSupported(@Nullable OperationKind kind) {
+        return kind == null || servedKinds.contains(kind) || limits.supports(kind) != null || succeeded == 0;
+    }
+
+    private boolean isSupported(SentRequest request) {
+        return isSupported(request.kind());
+    }
+
+    /** Ends the run, and returns what its undisturbed times violate. */
+    public List<Finding> finish(long nowNanos) {
+        endNanos = nowNanos;
+        boolean hasLongWaits = starvation.finish(nowNanos, this::isSupported);
+        if (!hasLongWaits && isPlain()) {
+            return List.of();
+        }
+        disturbances.complete(nowNanos, servedSeconds);
+        String promise = disturbances.whyNothingIsOwed();
+        String doubt = promise != null ? promise : disturbances.load().whyOverloadIsUnknown();
+        Stream<Finding> starved = starvation
+                .findings(disturbances)
+                .map(found -> new Finding(
+                        found.violation(),
+                        doubt == null && found.isWithinBound() ? "the protocol's own bound is longer" : doubt));
+        Stream<Finding> failed = failures.violation(disturbances, this::isSupported).stream()
+                .map(violation -> new Finding(violation, doubt));
+        return Stream.concat(starved, failed).toList();
+    }
+
+    /** Returns whether requests succeeded, none failed, and none has been pending for over a second or a tenth of the run. */
+    public boolean isPlain() {
+        return succeeded > 0 && latestFailed.isEmpty() && endNanos - oldestPendingNanos() <= Math.min(SECOND, endNanos / 10);
+    }
+
+    /** Returns whether no request failed, and the pending ones form a queue that was still being served in order. */
+    public boolean endsInQueue() {
+        return latestFailed.isEmpty()
+                && servedSeconds.length() >= endNanos / SECOND
+                && succeeded > 0
+                && oldestPendingNanos() >= latestServedSentNanos - SECOND;
+    }
+
+    private long oldestPendingNanos() {
+        return waits.operations().mapToLong(request -> request.startNanos).findFirst().orElse(endNanos);
+    }
+
+    /** Returns whether the run ended while a client had waited for longer than the reaction time, or than half of the run. */
+    public boolean endsInWait() {
+        long longestNanos = Math.min(endNanos / 2, limits.reactionTime().toNanos());
+        return starvation.open(endNanos).stream()
+                .anyMatch(wait -> isSupported(wait.first()) && wait.nanos() > longestNanos);
+    }
+
+    /**
+     * Begins the calm phase, after the faults have healed. Returns null if no request can be sent again.
+     *
+     * @param sender must invoke a request at once, in an event of its own
+     */
+    public @Nullable Probes beginCalmPhase(Consumer<SentRequest> sender) {
+        BitSet owed = disturbances.owedClients();
+        Predicate<SentRequest> counts = request -> (owed.isEmpty() || owed.get(request.client()))
+                && !waits.isByzantine(request.client())
+                && isSupported(request);
+        List<SentRequest> pending = waits.operations()
+                .map(request -> new SentRequest(request.client(), request))
+                .filter(counts)
+                .toList();
+        List<Starvation.OpenWait> open = starvation.open(endNanos).stream()
+                .filter(wait -> counts.test(wait.first()))
+                .limit(RECENT)
+                .toList();
+        List<SentRequest> requests = Streams.concat(
+                        open.stream().map(Starvation.OpenWait::last),
+                        pending.stream().limit(PENDING),
+                        latestFailed.stream(),
+                        recentRequests())
+                .filter(counts)
+                .distinct()
+                .toList();
+        if (requests.isEmpty()) {
+            return null;
+        }
+        SentRequest oldest = open.isEmpty()
+                ? RecordCopy.with(requests.getFirst(), "sentNanos", endNanos)
+                : open.getFirst().first();
+        return new Probes(
+                new Probes.Start(requests, pending, this::isOwedAnAnswer, oldest, endNanos), disturbances, limits, sender);
+    }
+
+    private Stream<SentRequest> recentRequests() {
+        return LongStream.range(Math.max(0, invoked - RECENT), invoked)
+                .mapToInt(index -> (int) (index % RECENT))
+                .mapToObj(slot -> new SentRequest(recentClients[slot], Objects.requireNonNull(recent[slot])));
+    }
+
+    /** Many clients never retry a request that the start-up, a fault or a loss has interrupted. */
+    private boolean isOwedAnAnswer(SentRequest request) {
+        long sentNanos = request.sentNanos();
+        return disturbances.answersEverything()
+                || (sentNanos >= firstServedNanos[request.client() - group.replicas()]
+                        && limits.loss() == 0
+                        && disturbances.wasQuiet(
+                                request.client(),
+                                sentNanos,
+                                sentNanos + limits.reactionTime().toNanos()));
+    }
+
+    /** Returns the violation with which a calm phase has ended, if any. */
+    public Optional<Finding> finding(Probes probes, long nowNanos) {
+        Probes.Failure failure = probes.failure();
+        if (failure == null) {
+            return Optional.empty();
+        }
+        InvariantViolation violation = new InvariantViolation(
+                        NAME,
+                        "the load stopped at " + DurationText.formatNanos(endNanos)
+                                + ", and no fault remained that the protocol does not tolerate, but at "
+                                + DurationText.formatNanos(nowNanos) + " " + failure.request().text() + " "
+                                + failure.symptom())
+                .rule(failure.rule())
+                .nodes(failure.request().client());
+        String doubt = disturbances.owedClients().isEmpty()
+                ? "faults that cannot heal are beyond the protocol's claims"
+                : disturbances.whyNothingIsOwed();
+        if (doubt == null && succeeded > 0 && probes.successes() == 0) {
+            doubt = disturbances.load().whyBacklogIsUnknown(nowNanos);
+        }
+        return Optional.of(new Finding(violation, doubt));
+    }
+
+    public long invoked() {
+        return invoked;
+    }
+
+    public long succeeded() {
+        return succeeded;
+    }
+
+    public long pending() {
+        return waits.pending();
+    }
+}
