@@ -11,10 +11,7 @@ import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Violation;
-import dev.lockstep.scenario.checks.ProlongedRuns;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** What entry points need in order to fail a store that leaves clients unserved. */
@@ -22,8 +19,6 @@ class UnservedClientsTest {
 
     private static final String OPEN_LOOP = "{openLoop: {rate: 10, start: 0s}}";
     private static final Duration SHORT = Duration.ofSeconds(1);
-
-    private final List<Duration> repeated = new ArrayList<>();
 
     @Test
     void aClosedLoopWhoseOperationsFailAtOnceReachesTheEndOfTheRun() {
@@ -37,15 +32,17 @@ class UnservedClientsTest {
     }
 
     @Test
-    void aRunThatIsTooShortForAVerdictFailsWithoutTheCallersRepeats() {
-        assertThat(prolong(Defect.SILENT_TO_ONE_CLIENT).held()).isFalse();
-        assertThat(repeated).isEmpty();
+    void aRunOfOneSecondHasAVerdict() {
+        assertThat(runBriefly(Defect.SILENT_TO_ONE_CLIENT).status()).isEqualTo(CheckStatus.FAILED);
+        assertPassed(runBriefly(Defect.NONE));
     }
 
     @Test
-    void aRunThatServesEveryClientIsNotRepeated() {
-        assertPassed(prolong(Defect.NONE));
-        assertThat(repeated).isEmpty();
+    void aStepTestThatEndsBeforeTheLimitFailsInItsCalmPhase() {
+        TestCluster cluster = TestCluster.start(store(Defect.SILENT_TO_ONE_CLIENT, OPEN_LOOP));
+        cluster.runFor(SHORT);
+
+        assertThatThrownBy(cluster::close).hasMessageContainingAll("violation of progress", "the load stopped at 1s");
     }
 
     @Test
@@ -69,12 +66,8 @@ class UnservedClientsTest {
                 .returns("the test held or dropped messages", CheckResult::reason);
     }
 
-    private RunResult prolong(Defect defect) {
-        Scenario scenario = store(defect, OPEN_LOOP).toBuilder().duration(SHORT).build();
-        return ProlongedRuns.untilProgressIsDecided(scenario, SHORT, Runner.run(scenario, 1), longer -> {
-            repeated.add(longer);
-            return Runner.run(scenario.toBuilder().duration(longer).build(), 1);
-        });
+    private static RunResult runBriefly(Defect defect) {
+        return Runner.run(store(defect, OPEN_LOOP).toBuilder().duration(SHORT).build(), 1);
     }
 
     private static Scenario store(Defect defect, String workload) {

@@ -1,11 +1,9 @@
 package dev.lockstep.realtime;
 
-import java.util.EnumSet;
-
-import com.google.common.collect.Maps;
-import com.google.common.collect.ImmutableMap;
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Maps;
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.host.DiskModel;
 import dev.lockstep.host.Host;
@@ -22,6 +20,7 @@ import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.realtime.NodeThreads.WorkerGroup;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
@@ -67,7 +66,12 @@ public final class RealTimeHost implements Host, AutoCloseable {
     /** Null unless an epilogue has begun, which no count includes. */
     private @Nullable Counts atEnd;
 
-    private record Counts(Traffic traffic, long windowDrops, long inboxDrops, Lateness lateness, List<ImmutableMap<CpuWork, Long>> work) {}
+    private record Counts(
+            Traffic traffic,
+            long windowDrops,
+            long inboxDrops,
+            Lateness lateness,
+            List<ImmutableMap<CpuWork, Long>> work) {}
 
     /** What may follow a run that has reached its end. Its nodes keep running, but nothing is measured. */
     @Internal
@@ -298,7 +302,7 @@ public final class RealTimeHost implements Host, AutoCloseable {
     public long work(int node, CpuWork kind) {
         confinement.requireAccess();
         NodeHandle handle = handle(node);
-return atEnd == null ? handle.work(kind) : atEnd.work.get(node).getOrDefault(kind, 0L);
+        return atEnd == null ? handle.work(kind) : atEnd.work.get(node).getOrDefault(kind, 0L);
     }
 
     @Override
@@ -509,8 +513,8 @@ return atEnd == null ? handle.work(kind) : atEnd.work.get(node).getOrDefault(kin
         long elapsedNanos = Math.round(seconds * NANOS_PER_SECOND);
         schedule(measureFromNanos + elapsedNanos, host -> {
             if (atEnd == null) {
-            monitor.sampleSuspended(() -> probe.measure(elapsedNanos));
-            scheduleProbe(probe, ProbeSchedule.nextSeconds(seconds));
+                monitor.sampleSuspended(() -> probe.measure(elapsedNanos));
+                scheduleProbe(probe, ProbeSchedule.nextSeconds(seconds));
             }
         });
     }

@@ -19,7 +19,6 @@ import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
-import dev.lockstep.scenario.checks.ProlongedRuns;
 import dev.lockstep.scenario.notes.RunNote;
 import dev.lockstep.scenario.real.Instruments;
 import dev.lockstep.scenario.real.PayloadPlan;
@@ -169,9 +168,7 @@ public final class Calibrator {
         progress.accept("checking each load in virtual time");
         Duration length = stageLength();
         for (int clients : base.clients() == 0 ? List.of(0) : CLIENTS) {
-            simulate(checked(clients, length))
-                    .undecided()
-                    .forEach(open -> progress.accept(open.text()));
+            simulate(checked(clients, length)).undecided().forEach(open -> progress.accept(open.text()));
         }
     }
 

@@ -8,7 +8,6 @@ import dev.lockstep.saturation.OfferedLoad;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.scenario.checks.ProlongedRuns;
 import dev.lockstep.scenario.notes.RunNotes;
 import dev.lockstep.sweep.SweepRun;
 import dev.lockstep.workload.OpenLoop;

@@ -127,8 +127,10 @@ public final class Recording {
             ProgressListener progress) {
         requireRoom("events", events);
         // the calm phase is recorded only if the run fails in it
-        boolean showsCalmPhase = expected != null && expected.timeNanos() > scenario.duration().toNanos();
-        Recording first = record(suppressedEvent, scenario, seed, ViolationScope.of(expected), events, showsCalmPhase, progress);
+        boolean showsCalmPhase =
+                expected != null && expected.timeNanos() > scenario.duration().toNanos();
+        Recording first =
+                record(suppressedEvent, scenario, seed, ViolationScope.of(expected), events, showsCalmPhase, progress);
         if (!showsCalmPhase && first.failedInCalmPhase()) {
             first.recorder.clear();
             return without(suppressedEvent, scenario, seed, first.violation, events, progress);
@@ -138,7 +140,14 @@ public final class Recording {
         if (stall != null && first.recorder.dispatches().get(0).timeNanos() > stall.stoppedNanos()) {
             // events during the stall have displaced the events that caused it
             first.recorder.clear();
-            return record(suppressedEvent, scenario, seed, ViolationScope.of(stall.dated()), events, showsCalmPhase, progress);
+            return record(
+                    suppressedEvent,
+                    scenario,
+                    seed,
+                    ViolationScope.of(stall.dated()),
+                    events,
+                    showsCalmPhase,
+                    progress);
         }
         boolean hasMoved = ViolationScope.of(expected).latestNanos() != found.latestNanos();
         if (expected == null
@@ -169,7 +178,12 @@ public final class Recording {
                         seed,
                         List.of(recorder),
                         node -> new EventSuppressingNode(node, recorder, suppressedEvent));
-        return record(showsCalmPhase ? run.showingCalmPhase() : run, recorder, recorder, progress, suppressedEvent == NO_EVENT);
+        return record(
+                showsCalmPhase ? run.showingCalmPhase() : run,
+                recorder,
+                recorder,
+                progress,
+                suppressedEvent == NO_EVENT);
     }
 
     /**

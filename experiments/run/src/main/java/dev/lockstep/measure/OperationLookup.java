@@ -1,13 +1,12 @@
 package dev.lockstep.measure;
 
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.OperationTable;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -148,7 +148,14 @@ public final class Recovery implements Invariant {
             boolean hasFailed,
             Supplier<InvariantViolation> violation) {
         excuses.require(new Overdue(
-                allowance.limit, boundNanos, operation.startNanos, fromNanos, nowNanos, new BitSet(), hasFailed, violation));
+                allowance.limit,
+                boundNanos,
+                operation.startNanos,
+                fromNanos,
+                nowNanos,
+                new BitSet(),
+                hasFailed,
+                violation));
     }
 
     private InvariantViolation failed(AwaitedOperation operation, ProtocolEvent completion) {

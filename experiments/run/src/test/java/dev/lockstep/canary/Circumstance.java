@@ -1,15 +1,14 @@
 package dev.lockstep.canary;
 
-import dev.lockstep.measure.waits.Excuse;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An {@link Excuse} that accompanies a defect of group 0, whose replicas are 0 to 2.
+ * A {@link Disturbance} that accompanies a defect of group 0, whose replicas are 0 to 2.
  *
  * @param changes assignments to the scenario, in which {@code CLIENT} is the first client and {@code RATE} the usual load
  */
-record Circumstance(@Nullable Excuse excuse, Place place, String changes) {
+record Circumstance(@Nullable Disturbance cause, Place place, String changes) {
 
     static final Circumstance NONE = new Circumstance(null, Place.THROUGHOUT, "");
 
@@ -27,22 +26,22 @@ record Circumstance(@Nullable Excuse excuse, Place place, String changes) {
         /** For another client, replica or kind, or as a property of the whole scenario. */
         THROUGHOUT;
 
-        private Circumstance of(Excuse excuse, String changes) {
-            return new Circumstance(excuse, this, changes);
+        private Circumstance of(Disturbance cause, String changes) {
+            return new Circumstance(cause, this, changes);
         }
     }
 
-    /** Returns the ways in which an excuse occurs in a simulated run. */
-    static Stream<Circumstance> of(Excuse excuse) {
+    /** Returns the ways in which a cause occurs in a simulated run. */
+    static Stream<Circumstance> of(Disturbance cause) {
         return Stream.of(
-                        Place.EARLIER.of(excuse, earlier(excuse)),
-                        Place.OTHER_GROUP.of(excuse, inOtherGroup(excuse)),
-                        Place.THROUGHOUT.of(excuse, throughout(excuse)))
+                        Place.EARLIER.of(cause, earlier(cause)),
+                        Place.OTHER_GROUP.of(cause, inOtherGroup(cause)),
+                        Place.THROUGHOUT.of(cause, throughout(cause)))
                 .filter(circumstance -> !circumstance.changes.isEmpty());
     }
 
-    private static String earlier(Excuse excuse) {
-        return switch (excuse) {
+    private static String earlier(Disturbance cause) {
+        return switch (cause) {
             case NO_QUORUM -> "faults=[crash: {node: [0, 1], at: 2s, lasts: 7s}]";
             case FAULT -> "faults=[slow: {node: 0, at: 2s, lasts: 7s, cpuFactor: 100}]";
             case RECOVERY -> "faults=[partition: {groups: [[0], [1], [2]], at: 2s, lasts: 3s}]";
@@ -64,8 +63,8 @@ record Circumstance(@Nullable Excuse excuse, Place place, String changes) {
         };
     }
 
-    private static String inOtherGroup(Excuse excuse) {
-        return switch (excuse) {
+    private static String inOtherGroup(Disturbance cause) {
+        return switch (cause) {
             case NO_QUORUM -> "faults=[crash: {node: [3, 4], at: 2s}]";
             case FAULT -> "faults=[slow: {node: 3, at: 2s, cpuFactor: 100}]";
             case RECOVERY -> "faults=[pause: {node: 3, at: 2s, lasts: 100ms, every: 2s, times: 34}]";
@@ -86,8 +85,8 @@ record Circumstance(@Nullable Excuse excuse, Place place, String changes) {
         };
     }
 
-    private static String throughout(Excuse excuse) {
-        return switch (excuse) {
+    private static String throughout(Disturbance cause) {
+        return switch (cause) {
             case FAULT -> "faults=[isolate: {node: CLIENT, at: 2s}]";
             case BAD_LUCK -> "network={ordering: DATAGRAM, loss: 0.01}";
             case UNSUPPORTED_KIND -> "workload.openLoop.operations.writes={put: 3, append: 1}";
@@ -97,16 +96,16 @@ record Circumstance(@Nullable Excuse excuse, Place place, String changes) {
     }
 
     boolean needsTwoGroups() {
-        return place == Place.OTHER_GROUP || excuse == Excuse.SHARED_MACHINE;
+        return place == Place.OTHER_GROUP || cause == Disturbance.SHARED_MACHINE;
     }
 
-    /** Returns whether this is the given excuse, in the group that has the defect. */
-    boolean is(Excuse other) {
-        return excuse == other && place != Place.OTHER_GROUP;
+    /** Returns whether this is the given cause, in the group that has the defect. */
+    boolean is(Disturbance other) {
+        return cause == other && place != Place.OTHER_GROUP;
     }
 
     @Override
     public String toString() {
-        return excuse == null ? "alone" : excuse + " " + place;
+        return cause == null ? "alone" : cause + " " + place;
     }
 }

@@ -1,5 +1,15 @@
 package dev.lockstep.canary;
 
+import static dev.lockstep.canary.Disturbance.ADMINISTRATION;
+import static dev.lockstep.canary.Disturbance.BACKLOG;
+import static dev.lockstep.canary.Disturbance.BANDWIDTH_LIMIT;
+import static dev.lockstep.canary.Disturbance.BARE_QUORUM;
+import static dev.lockstep.canary.Disturbance.EARLY_FAILURE;
+import static dev.lockstep.canary.Disturbance.IMPATIENT_CLIENTS;
+import static dev.lockstep.canary.Disturbance.NO_QUORUM;
+import static dev.lockstep.canary.Disturbance.SHARED_MACHINE;
+import static dev.lockstep.canary.Disturbance.SLOW_HOP;
+import static dev.lockstep.canary.Disturbance.THROTTLED_TRANSFER;
 import static dev.lockstep.scenario.CheckStatus.FAILED;
 import static dev.lockstep.scenario.CheckStatus.PASSED;
 import static dev.lockstep.scenario.CheckStatus.UNDECIDED;
@@ -8,8 +18,6 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import com.google.common.base.Splitter;
 import dev.lockstep.canary.Circumstance.Place;
-import dev.lockstep.measure.waits.Excuse;
-import dev.lockstep.measure.waits.TimeLimit;
 import dev.lockstep.metric.MetricValues;
 import dev.lockstep.realtime.Threads;
 import dev.lockstep.sampling.SampleSize;
@@ -37,7 +45,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/** Total and partial liveness defects against each check, alone and with each {@link Excuse} that applies to the check. */
+/** Total and partial liveness defects against each check, alone and with each {@link Disturbance} that applies to the check. */
 @Tag("slow")
 @Tag("canary")
 class LivenessMatrixTest {
@@ -81,24 +89,40 @@ class LivenessMatrixTest {
 
     /** Each check runs alone, so that no other can fail in its place. */
     private enum Check {
-        PROGRESS("progress", TimeLimit.STARVATION, "{}"),
-        SHORT_WATCHDOG("progress", TimeLimit.STALL, "{watchdog: 5s}"),
-        RECOVERY("recovery", TimeLimit.FIXED_DEADLINE, "{watchdog: null, recovery: 5s}"),
-        SYNCHRONOUS_HOP("recovery", TimeLimit.DERIVED_RECOVERY, "{watchdog: null, synchronousHop: 50ms}"),
-        LIVENESS("liveness", TimeLimit.FIXED_DEADLINE, "{watchdog: null, liveness: {from: 1s, within: 5s}}"),
-        OPTIONAL_LIVENESS(
-                "liveness",
-                TimeLimit.OPTIONAL_LIVENESS,
-                "{watchdog: null, liveness: {from: 8s, within: 25s, optional: true}}");
+        PROGRESS("progress", "{}"),
+        SHORT_WATCHDOG("progress", "{watchdog: 5s}"),
+        RECOVERY("recovery", "{watchdog: null, recovery: 5s}"),
+        SYNCHRONOUS_HOP("recovery", "{watchdog: null, synchronousHop: 50ms}"),
+        LIVENESS("liveness", "{watchdog: null, liveness: {from: 1s, within: 5s}}"),
+        OPTIONAL_LIVENESS("liveness", "{watchdog: null, liveness: {from: 8s, within: 25s, optional: true}}");
 
         final String reported;
-        final TimeLimit limit;
         final String settings;
 
-        Check(String reported, TimeLimit limit, String settings) {
+        Check(String reported, String settings) {
             this.reported = reported;
-            this.limit = limit;
             this.settings = settings;
+        }
+
+        /** Returns the disturbances that the check allows for. */
+        List<Disturbance> allowances() {
+            return switch (this) {
+                case PROGRESS -> List.of(Disturbance.values());
+                case SHORT_WATCHDOG ->
+                    List.of(NO_QUORUM, BARE_QUORUM, BANDWIDTH_LIMIT, THROTTLED_TRANSFER, SHARED_MACHINE);
+                case RECOVERY, LIVENESS -> List.of(SHARED_MACHINE);
+                case SYNCHRONOUS_HOP ->
+                    List.of(
+                            BACKLOG,
+                            EARLY_FAILURE,
+                            IMPATIENT_CLIENTS,
+                            ADMINISTRATION,
+                            THROTTLED_TRANSFER,
+                            SHARED_MACHINE,
+                            SLOW_HOP);
+                case OPTIONAL_LIVENESS ->
+                    List.of(BACKLOG, IMPATIENT_CLIENTS, ADMINISTRATION, THROTTLED_TRANSFER, SHARED_MACHINE, SLOW_HOP);
+            };
         }
     }
 
@@ -126,15 +150,12 @@ class LivenessMatrixTest {
                             .replace("CLIENT", String.valueOf(3 * groups)));
         }
 
-        /** Returns whether the documented bound of the excuse includes the defect, or no key is used often enough. */
+        /** Returns whether the protocol promises no service, or no key is used often enough. */
         boolean mayBeUndecided() {
-            boolean hasCompetitors = scope.victims != Victims.ALL && scope != Scope.WRITES;
-            return circumstance.is(Excuse.BEYOND_FAULT_MODEL)
-                    || circumstance.is(Excuse.ADMINISTRATION)
-                    || (circumstance.is(Excuse.IMPATIENT_CLIENTS) && rejects)
-                    || (circumstance.is(Excuse.LOAD_SHEDDING) && hasCompetitors)
-                    || (scope == Scope.HALF_OF_A_MILLION_KEYS
-                            && (check.reported.equals("progress") || (rejects && check.reported.equals("liveness"))));
+            return circumstance.is(Disturbance.BEYOND_FAULT_MODEL)
+                    || circumstance.is(ADMINISTRATION)
+                    || (circumstance.is(IMPATIENT_CLIENTS) && rejects)
+                    || (scope == Scope.HALF_OF_A_MILLION_KEYS && rejects && check.reported.equals("liveness"));
         }
 
         void verify(RunResult result) {
@@ -143,7 +164,7 @@ class LivenessMatrixTest {
                 assertThat(result.status())
                         .as(description)
                         .isIn(
-                                circumstance.place() == Place.EARLIER || circumstance.excuse() == null
+                                circumstance.place() == Place.EARLIER || circumstance.cause() == null
                                         ? List.of(PASSED)
                                         : List.of(PASSED, UNDECIDED));
             } else if (result.status() == UNDECIDED && mayBeUndecided()) {
@@ -156,9 +177,6 @@ class LivenessMatrixTest {
                 Violation violation = result.violations().get(0);
                 assertThat(violation.invariant()).as(description).isEqualTo(check.reported);
                 assertThat(violation.detail()).as(description).doesNotContain("in group 1");
-                if (check == Check.SHORT_WATCHDOG && scope.victims == Victims.ALL && !rejects) {
-                    assertThat(violation.facts().rule()).as(description).isEqualTo("stalled");
-                }
             }
         }
 
@@ -198,7 +216,7 @@ class LivenessMatrixTest {
     Stream<DynamicTest> anOutageLongAfterALossOfDataDoesNotPass() {
         return cells().filter(cell -> cell.check == Check.PROGRESS
                         && cell.scope == Scope.FOR_A_WHILE
-                        && cell.circumstance.is(Excuse.BEYOND_FAULT_MODEL))
+                        && cell.circumstance.is(Disturbance.BEYOND_FAULT_MODEL))
                 .map(Cell::test);
     }
 
@@ -209,7 +227,7 @@ class LivenessMatrixTest {
         List<DynamicTest> correct = new ArrayList<>();
         for (String model : LongTail.assignments()) {
             cells().filter(cell -> cell.check == Check.PROGRESS && cell.scope.keys <= 10_000)
-                    .filter(cell -> cell.circumstance.excuse() == null || cell.circumstance.is(Excuse.RECOVERY))
+                    .filter(cell -> cell.circumstance.cause() == null || cell.circumstance.is(Disturbance.RECOVERY))
                     .filter(cell -> cell.scope.victims != Victims.NONE || !cell.rejects)
                     .forEach(cell -> {
                         boolean isCorrect = cell.scope.victims == Victims.NONE;
@@ -232,13 +250,13 @@ class LivenessMatrixTest {
                 .map(network -> dynamicTest(network, () -> {
                     RunResult result =
                             Runner.run(scenario("duration=20s; faults=[crash: {nodes: 0-1, at: 10s}]; " + network), 1);
-                    // the wait at the end is noticed, so only a repeat with healed faults can pass
+                    // the wait at the end is noticed, so only a calm phase can pass
                     assertThat(result.checks())
                             .filteredOn(check -> check.name().equals("progress"))
                             .singleElement()
                             .matches(check -> check.status() == UNDECIDED
                                     || (check.status() == PASSED
-                                            && check.reason().contains("faults healed")));
+                                            && check.reason().contains("calm phase")));
                     assertThat(MetricValues.of(result).get("succeededShare").doubleValue())
                             .isLessThan(0.6);
                 }));
@@ -252,8 +270,8 @@ class LivenessMatrixTest {
 
         assertThat(Runner.run(scenario(tail), 1).status()).isEqualTo(PASSED);
         assertThat(Runner.run(scenario(tail + "; options={victims: ALL, from: 5s, until: 40s}"), 1)
-                        .undecided())
-                .anyMatch(open -> open.text().contains("succeeded for over 30s"));
+                        .status())
+                .isIn(FAILED, UNDECIDED);
     }
 
     /** With its default timeouts, the bound of Raft is over a minute. */
@@ -300,7 +318,7 @@ class LivenessMatrixTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> failuresThatDoNotDependOnTheKeyStarveNoKey() {
+    Stream<DynamicTest> failuresThatDoNotDependOnTheKeyFailToo() {
         List<DynamicTest> tests = new ArrayList<>();
         for (Victims victims : List.of(Victims.RANDOM, Victims.RANDOM_BURSTS)) {
             for (double share : List.of(0.05, 0.5, 0.95)) {
@@ -311,7 +329,7 @@ class LivenessMatrixTest {
                             .map(keys -> failures + keys)
                             .forEach(changes -> tests.add(dynamicTest(
                                     changes.substring(0, Math.min(160, changes.length())),
-                                    () -> assertNoKeyStarves(changes))));
+                                    () -> assertServesSomeAndFails(changes))));
                 }
             }
         }
@@ -333,22 +351,17 @@ class LivenessMatrixTest {
         return Stream.concat(generated, Stream.of(roundRobin));
     }
 
-    /** A long burst of failures may starve a client, in the run or in its longer repeat. */
-    private static void assertNoKeyStarves(String changes) {
+    private static void assertServesSomeAndFails(String changes) {
         RunResult result = Runner.run(scenario(changes), SampleSize.firstSeed());
 
         assertThat(result.operations().succeeded()).isPositive();
-        assertThat(result.violations())
-                .allMatch(violation -> violation.facts().rule().equals("client-starved")
-                        || violation.detail().matches("the run ends in a stall.*: no operation of client .*"));
+        assertThat(result.violations()).extracting(Violation::invariant).containsExactly("progress");
     }
 
     private static Stream<Cell> cells() {
         List<Cell> cells = new ArrayList<>();
         for (Check check : Check.values()) {
-            Stream<Circumstance> excused = Stream.of(Excuse.values())
-                    .filter(excuse -> excuse.appliesTo(check.limit))
-                    .flatMap(Circumstance::of);
+            Stream<Circumstance> excused = check.allowances().stream().flatMap(Circumstance::of);
             for (Circumstance circumstance :
                     Stream.concat(Stream.of(Circumstance.NONE), excused).toList()) {
                 for (Scope scope : Scope.values()) {

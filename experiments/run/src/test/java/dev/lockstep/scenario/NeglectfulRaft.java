@@ -147,8 +147,8 @@ public final class NeglectfulRaft implements Protocol<NeglectfulRaft.Options>, S
     }
 
     @Override
-    public boolean shedsLoad(Record options) {
-        return raft.shedsLoad(((Options) options).raft);
+    public boolean rejectsRequests(Options options, Cluster cluster) {
+        return raft.rejectsRequests(options.raft, cluster);
     }
 
     @Override

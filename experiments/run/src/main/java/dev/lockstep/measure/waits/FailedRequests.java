@@ -1,18 +1,18 @@
 package dev.lockstep.measure.waits;
 
-import java.util.Arrays;
-import java.util.stream.IntStream;
-import dev.lockstep.check.InvariantViolation;
+import static dev.lockstep.measure.waits.DisturbedTimes.SECOND;
+
 import com.google.common.collect.LinkedHashMultiset;
+import com.google.common.collect.Multiset;
+import dev.lockstep.check.InvariantViolation;
+import dev.lockstep.protocol.OperationKind;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import com.google.common.collect.Multiset;
-import org.jspecify.annotations.Nullable;
-import dev.lockstep.protocol.OperationKind;
 import java.util.Optional;
 import java.util.function.Predicate;
-
-import static dev.lockstep.measure.waits.DisturbedTimes.SECOND;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The {@code requests-fail} rule of {@code progress}: at least ten undisturbed requests failed, and they are over 1 % plus the
@@ -73,8 +73,9 @@ final class FailedRequests {
                 sent,
                 first.sentSecond,
                 Math.max(MIN_FAILURES - 1, allowed));
-        return Optional.of(
-                new InvariantViolation(Service.NAME, detail).rule("requests-fail").nodes(first.client));
+        return Optional.of(new InvariantViolation(Service.NAME, detail)
+                .rule("requests-fail")
+                .nodes(first.client));
     }
 
     private static boolean wasQuiet(Miss miss, DisturbedTimes disturbances) {

@@ -1,13 +1,13 @@
 package dev.lockstep.measure.waits;
 
 import dev.lockstep.protocol.KeyValueOperation;
-import org.jspecify.annotations.Nullable;
 import dev.lockstep.protocol.Operation;
 import dev.lockstep.protocol.OperationKind;
-
+import org.jspecify.annotations.Nullable;
 
 /** A request of a client, which has its id within its group. */
-public record SentRequest(int client, long id, Operation operation, @Nullable OperationKind kind, long sentNanos) {
+public record SentRequest(
+        int client, long id, Operation operation, @Nullable OperationKind kind, long sentNanos) {
 
     SentRequest(int client, AwaitedOperation request) {
         this(client, request.id(), request.request, request.kind(), request.startNanos);

@@ -1,30 +1,30 @@
 package dev.lockstep.measure.waits;
 
-import java.util.Arrays;
-import java.util.BitSet;
+import static dev.lockstep.measure.waits.DisturbedTimes.SECOND;
+
+import com.google.common.collect.EvictingQueue;
+import com.google.common.collect.Streams;
+import dev.lockstep.check.InvariantViolation;
+import dev.lockstep.data.DurationText;
+import dev.lockstep.data.RecordCopy;
+import dev.lockstep.host.NodeLifecycle;
+import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Cluster;
-import java.util.function.Consumer;
-import dev.lockstep.data.DurationText;
-import java.util.EnumSet;
-import com.google.common.collect.EvictingQueue;
-import dev.lockstep.check.InvariantViolation;
-import java.util.List;
-import java.util.stream.LongStream;
-import dev.lockstep.host.NodeLifecycle;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import dev.lockstep.protocol.OperationKind;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Predicate;
-import dev.lockstep.node.ProtocolEvent;
 import java.util.Queue;
-import dev.lockstep.data.RecordCopy;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import com.google.common.collect.Streams;
-
-import static dev.lockstep.measure.waits.DisturbedTimes.SECOND;
+import org.jspecify.annotations.Nullable;
 
 /** What the clients of one group have asked for and received in a run, and what that leaves to a calm phase. */
 public final class Service {
@@ -61,7 +61,8 @@ public final class Service {
     private long endNanos;
 
     /** A violation, with the reason why it proves no bug, if there is one. */
-    public record Finding(InvariantViolation violation, @Nullable String doubt) {}
+    public record Finding(
+            InvariantViolation violation, @Nullable String doubt) {}
 
     public Service(Cluster group, ProgressLimits limits, DisturbedTimes disturbances) {
         this.group = group;
@@ -157,7 +158,9 @@ public final class Service {
 
     /** Returns whether requests succeeded, none failed, and none has been pending for over a second or a tenth of the run. */
     public boolean isPlain() {
-        return succeeded > 0 && latestFailed.isEmpty() && endNanos - oldestPendingNanos() <= Math.min(SECOND, endNanos / 10);
+        return succeeded > 0
+                && latestFailed.isEmpty()
+                && endNanos - oldestPendingNanos() <= Math.min(SECOND, endNanos / 10);
     }
 
     /** Returns whether no request failed, and the pending ones form a queue that was still being served in order. */
@@ -169,7 +172,10 @@ public final class Service {
     }
 
     private long oldestPendingNanos() {
-        return waits.operations().mapToLong(request -> request.startNanos).findFirst().orElse(endNanos);
+        return waits.operations()
+                .mapToLong(request -> request.startNanos)
+                .findFirst()
+                .orElse(endNanos);
     }
 
     /** Returns whether the run ended while a client had waited for longer than the reaction time, or than half of the run. */
@@ -212,7 +218,10 @@ public final class Service {
                 ? RecordCopy.with(requests.getFirst(), "sentNanos", endNanos)
                 : open.getFirst().first();
         return new Probes(
-                new Probes.Start(requests, pending, this::isOwedAnAnswer, oldest, endNanos), disturbances, limits, sender);
+                new Probes.Start(requests, pending, this::isOwedAnAnswer, oldest, endNanos),
+                disturbances,
+                limits,
+                sender);
     }
 
     private Stream<SentRequest> recentRequests() {
@@ -243,7 +252,8 @@ public final class Service {
                         NAME,
                         "the load stopped at " + DurationText.formatNanos(endNanos)
                                 + ", and no fault remained that the protocol does not tolerate, but at "
-                                + DurationText.formatNanos(nowNanos) + " " + failure.request().text() + " "
+                                + DurationText.formatNanos(nowNanos) + " "
+                                + failure.request().text() + " "
                                 + failure.symptom())
                 .rule(failure.rule())
                 .nodes(failure.request().client());

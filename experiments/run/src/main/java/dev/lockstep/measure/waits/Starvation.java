@@ -1,19 +1,18 @@
 package dev.lockstep.measure.waits;
 
+import dev.lockstep.check.InvariantViolation;
+import dev.lockstep.data.DurationText;
+import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.OperationKind;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import dev.lockstep.protocol.Cluster;
 import java.util.Comparator;
-import java.time.Duration;
-import dev.lockstep.data.DurationText;
-import dev.lockstep.check.InvariantViolation;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
-import dev.lockstep.protocol.OperationKind;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-
+import org.jspecify.annotations.Nullable;
 
 /**
  * The {@code client-starved} rule of {@code progress}: a client has no success for one kind of request for longer than the limit, plus
@@ -47,7 +46,8 @@ final class Starvation {
     Starvation(Cluster group, ProgressLimits limits) {
         this.firstClient = group.replicas();
         this.limits = limits;
-        this.shortestLimitNanos = limits.chosenLimit().orElse(ProgressLimits.MIN_LIMIT).toNanos();
+        this.shortestLimitNanos =
+                limits.chosenLimit().orElse(ProgressLimits.MIN_LIMIT).toNanos();
         this.rows = new Row[group.clients() * ROWS_PER_CLIENT];
         this.servedNanos = new long[group.clients()];
     }
@@ -115,7 +115,9 @@ final class Starvation {
     /** Ends the waits of a client that has crashed or become Byzantine. */
     void forget(int client, long nowNanos) {
         int from = (client - firstClient) * ROWS_PER_CLIENT;
-        Arrays.stream(rows, from, from + ROWS_PER_CLIENT).filter(Objects::nonNull).forEach(row -> row.end(nowNanos));
+        Arrays.stream(rows, from, from + ROWS_PER_CLIENT)
+                .filter(Objects::nonNull)
+                .forEach(row -> row.end(nowNanos));
     }
 
     private Row rowOf(int client, AwaitedOperation request) {
@@ -167,7 +169,8 @@ final class Starvation {
     private @Nullable Finding judge(LongWait wait, DisturbedTimes disturbances) {
         int client = wait.first.client();
         long fromNanos = wait.first.sentNanos();
-        // Many clients never retry a request that a fault has interrupted. Their wait ends with the last one that they send.
+        // Many clients never retry a request that a fault has interrupted. Their wait ends with the last one that they
+        // send.
         boolean isAnswerOwed = disturbances.answersEverything()
                 || (wait.isBlocked && disturbances.claimsTolerance())
                 || (limits.loss() == 0 && disturbances.wasQuiet(client, fromNanos, wait.untilNanos));

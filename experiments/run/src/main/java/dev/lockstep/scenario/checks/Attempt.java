@@ -1,12 +1,11 @@
 package dev.lockstep.scenario.checks;
 
-import dev.lockstep.scenario.CheckStatus;
-import java.time.Duration;
-import dev.lockstep.node.Internal;
 import dev.lockstep.check.InvariantViolation;
-import org.jspecify.annotations.Nullable;
+import dev.lockstep.node.Internal;
+import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.Scenario;
-
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A run that has ended, as {@link ProlongedRuns} reads it.
@@ -15,7 +14,11 @@ import dev.lockstep.scenario.Scenario;
  */
 @Internal
 public record Attempt(
-        Duration duration, long endNanos, RunChecks checks, CheckLedger ledger, @Nullable InvariantViolation violation) {
+        Duration duration,
+        long endNanos,
+        RunChecks checks,
+        CheckLedger ledger,
+        @Nullable InvariantViolation violation) {
 
     /** Executes a scenario with the check of a question alone. */
     public interface Repeater {

@@ -58,7 +58,8 @@ public final class EventStreamChecker implements Observer, CheckActivity {
         }
         events++;
         Epilogue after = epilogue;
-        for (Observer invariant : (after != null && timeNanos >= after.fromNanos ? after.audiences : audiences).of(event)) {
+        for (Observer invariant :
+                (after != null && timeNanos >= after.fromNanos ? after.audiences : audiences).of(event)) {
             check(invariant, timeNanos, node, () -> invariant.observe(timeNanos, node, event));
         }
     }

@@ -1,8 +1,5 @@
 package dev.lockstep.scenario.checks;
 
-import java.util.function.IntFunction;
-import org.jspecify.annotations.Nullable;
-
 import dev.lockstep.check.Invariant;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.check.Undecided;
@@ -15,6 +12,8 @@ import dev.lockstep.protocol.ExternalSystem;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Applies the excuses to a check of the protocol, in one group. Such a check cannot start its limit again, so it stays undecided after
@@ -43,7 +42,8 @@ final class ExcusedCheck extends InterceptingCheck {
     static Invariant ofFinalReads(Invariant check, IntFunction<Excuses> excuses, Duration loadEnd) {
         return GroupIds.wrapEach(
                 check,
-                (part, group, _) -> new ExcusedCheck(part, TimeLimit.DERIVED, excuses.apply(Math.max(0, group)), loadEnd));
+                (part, group, _) ->
+                        new ExcusedCheck(part, TimeLimit.DERIVED, excuses.apply(Math.max(0, group)), loadEnd));
     }
 
     /** Returns false, because the excuses read the queues of the simulation. */
@@ -73,6 +73,7 @@ final class ExcusedCheck extends InterceptingCheck {
         Undecided excused = excuses.undecided().getFirst();
         return loadEnd == null
                 ? excused
-                : new Undecided(excused.check(), excused.about(), 0, excused.reason() + "; increase options.finalReads");
+                : new Undecided(
+                        excused.check(), excused.about(), 0, excused.reason() + "; increase options.finalReads");
     }
 }

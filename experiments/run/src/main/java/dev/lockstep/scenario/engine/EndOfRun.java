@@ -1,11 +1,10 @@
 package dev.lockstep.scenario.engine;
 
-import dev.lockstep.kernel.Checkpoint;
 import dev.lockstep.fault.FaultPlan;
-import java.util.List;
-import dev.lockstep.scenario.results.ResultCollector;
+import dev.lockstep.kernel.Checkpoint;
 import dev.lockstep.kernel.Simulation;
-
+import dev.lockstep.scenario.results.ResultCollector;
+import java.util.List;
 
 /** What a simulated run had reached before its calm phase, which changes none of it. */
 record EndOfRun(

@@ -1,18 +1,17 @@
 package dev.lockstep.scenario.engine;
 
-import java.util.ArrayList;
-import java.time.Duration;
-import dev.lockstep.data.DurationText;
 import dev.lockstep.check.InvariantViolation;
+import dev.lockstep.data.DurationText;
+import dev.lockstep.host.Observer;
+import dev.lockstep.measure.Watchdog;
+import dev.lockstep.realtime.RealTimeHost;
+import dev.lockstep.scenario.checks.ProgressCheck;
+import dev.lockstep.scenario.checks.RunChecks;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
-import dev.lockstep.host.Observer;
-import dev.lockstep.scenario.checks.ProgressCheck;
-import dev.lockstep.realtime.RealTimeHost;
-import dev.lockstep.scenario.checks.RunChecks;
-import dev.lockstep.measure.Watchdog;
-
 
 /** Ends {@code progress} on real threads, and lets wall-clock time pass in a {@link CalmPhase} if the check needs one. */
 final class RealCalmPhase implements RealTimeHost.Epilogue {
@@ -37,8 +36,13 @@ final class RealCalmPhase implements RealTimeHost.Epilogue {
      * @param ofHost the observers that apply faults to real processes
      * @param atEndOfRun receives the time of the end if a phase follows, to take the last readings
      */
-    RealCalmPhase(RunComponents components, RunChecks checks, ProgressCheck check, List<Observer> ofHost, LongConsumer atEndOfRun) {
-this.ofHost = ofHost;
+    RealCalmPhase(
+            RunComponents components,
+            RunChecks checks,
+            ProgressCheck check,
+            List<Observer> ofHost,
+            LongConsumer atEndOfRun) {
+        this.ofHost = ofHost;
         this.components = components;
         this.checks = checks;
         this.check = check;
@@ -66,7 +70,10 @@ this.ofHost = ofHost;
         hasBegun = true;
         atEndOfRun.accept(host.nowNanos());
         CalmPhase phase = new CalmPhase(components, check);
-        Duration limit = checks.limits().limit().multipliedBy(LIMITS).plus(components.scenario().duration());
+        Duration limit = checks.limits()
+                .limit()
+                .multipliedBy(LIMITS)
+                .plus(components.scenario().duration());
         phase.run(host);
         tick(host, phase, host.nowNanos(), limit);
     }

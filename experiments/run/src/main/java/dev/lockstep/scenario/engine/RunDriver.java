@@ -1,7 +1,6 @@
 package dev.lockstep.scenario.engine;
 
 import com.google.common.primitives.Longs;
-
 import dev.lockstep.check.Undecided;
 import dev.lockstep.control.ControllerConfig;
 import dev.lockstep.execution.CompilerDirectives;
@@ -191,8 +190,8 @@ final class RunDriver {
             settle();
             catchUpChecker(progress);
             if (wired().checks().needsLoad()) {
-wired().checks().load().sample();
-}
+                wired().checks().load().sample();
+            }
             sampleFinalPhase(simulation);
             StopReason reason = simulation.run();
             reportUnreproducedFailure(reason);

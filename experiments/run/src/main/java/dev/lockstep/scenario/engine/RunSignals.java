@@ -1,7 +1,5 @@
 package dev.lockstep.scenario.engine;
 
-import java.util.function.Supplier;
-
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.measure.RunRecorder;
 import dev.lockstep.node.RunRejectedException;
@@ -13,6 +11,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 

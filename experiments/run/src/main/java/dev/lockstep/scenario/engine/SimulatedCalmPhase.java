@@ -1,17 +1,16 @@
 package dev.lockstep.scenario.engine;
 
-import java.util.ArrayList;
-import java.time.Duration;
-import dev.lockstep.data.DurationText;
 import dev.lockstep.check.InvariantViolation;
-import java.util.List;
-import java.util.Locale;
+import dev.lockstep.data.DurationText;
 import dev.lockstep.host.Observer;
-import dev.lockstep.scenario.checks.ProgressCheck;
 import dev.lockstep.kernel.Simulation;
 import dev.lockstep.kernel.StopReason;
 import dev.lockstep.measure.Watchdog;
-
+import dev.lockstep.scenario.checks.ProgressCheck;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
 
 /** Lets virtual time pass in a {@link CalmPhase}, one event at a time and within its limits. */
 final class SimulatedCalmPhase {
@@ -50,7 +49,8 @@ final class SimulatedCalmPhase {
         this.runEvents = simulation.events();
         this.eventLimit = Math.max(MIN_EVENT_LIMIT, EVENT_FACTOR * runEvents);
         // the clock of an idle simulation has stayed at its last event
-        long endNanos = check.watchdogs().stream().mapToLong(Watchdog::endNanos).max().orElseThrow();
+        long endNanos =
+                check.watchdogs().stream().mapToLong(Watchdog::endNanos).max().orElseThrow();
         this.untilNanos = endNanos + TIME_LIMIT.toNanos();
         this.tickNanos = endNanos + CalmPhase.TICK_NANOS;
         List<Observer> observers = new ArrayList<>(isShown ? components.roleObservers() : List.of());

@@ -4,7 +4,6 @@ import dev.lockstep.check.FailedCode;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.groups.GroupedProtocol;
-import dev.lockstep.host.Host;
 import dev.lockstep.host.HostAction;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.host.Observer;
@@ -295,5 +294,4 @@ public final class SteppedRun {
             throw violation;
         }
     }
-
 }

@@ -1,23 +1,22 @@
 package dev.lockstep.scenario.liveness;
 
-import java.util.function.BooleanSupplier;
-import dev.lockstep.protocol.Cluster;
-import java.util.Collections;
-import java.time.Duration;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.groups.GroupIds;
+import dev.lockstep.host.Observer;
+import dev.lockstep.kernel.Simulation;
 import dev.lockstep.measure.waits.GroupLoad;
+import dev.lockstep.measure.waits.Overdue;
+import dev.lockstep.measure.waits.TimeLimit;
+import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.Synchrony;
+import dev.lockstep.scenario.faults.ProtocolTimeouts;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import dev.lockstep.host.Observer;
-import dev.lockstep.measure.waits.Overdue;
-import dev.lockstep.node.ProtocolEvent;
-import dev.lockstep.scenario.faults.ProtocolTimeouts;
-import dev.lockstep.kernel.Simulation;
-import dev.lockstep.protocol.Synchrony;
-import dev.lockstep.measure.waits.TimeLimit;
-
 
 /**
  * The load of the nodes of one run, as the checks of liveness read it. The driver samples it once per second. Where a deadline depends
@@ -191,7 +190,9 @@ public final class RunLoad implements Observer {
             if (host == null) {
                 return isWithinCapacity.getAsBoolean() ? null : "a backlog cannot be ruled out on real threads";
             }
-            return hasGuests() && wasSaturated(nowNanos) ? "a node was still saturated, and its own queues cannot be seen" : null;
+            return hasGuests() && wasSaturated(nowNanos)
+                    ? "a node was still saturated, and its own queues cannot be seen"
+                    : null;
         }
 
         @Override
@@ -203,7 +204,9 @@ public final class RunLoad implements Observer {
             }
             String slowHop = slowHop(wait);
             // a bound that is derived from a hop allows for any queue that is shorter than that
-            return slowHop != null ? slowHop : saturation(wait, node -> hops == null || hasGuests() || sharesMachine(node));
+            return slowHop != null
+                    ? slowHop
+                    : saturation(wait, node -> hops == null || hasGuests() || sharesMachine(node));
         }
 
         /** The bounds allow for the backlog that faults leave, so only the second half of the allowed time counts. */

@@ -1,28 +1,27 @@
 package dev.lockstep.scenario.liveness;
 
-import java.util.Collections;
+import com.google.common.base.Suppliers;
 import dev.lockstep.data.Comparators;
-import dev.lockstep.scenario.Deployment;
-import java.time.Duration;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.LinkFault;
 import dev.lockstep.fault.NodeFault;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import dev.lockstep.protocol.OperationKind;
-import dev.lockstep.workload.OperationKinds;
-import java.util.Optional;
 import dev.lockstep.measure.waits.ProgressLimits;
-import dev.lockstep.scenario.faults.ProtocolTimeouts;
-import dev.lockstep.scenario.ReplicaSettings;
-import dev.lockstep.scenario.Scenario;
-import java.util.Set;
-import java.util.function.Supplier;
-import com.google.common.base.Suppliers;
+import dev.lockstep.protocol.OperationKind;
 import dev.lockstep.protocol.Synchrony;
 import dev.lockstep.protocol.TimeBounds;
+import dev.lockstep.scenario.Deployment;
+import dev.lockstep.scenario.ReplicaSettings;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.faults.ProtocolTimeouts;
+import dev.lockstep.workload.OperationKinds;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-
+import org.jspecify.annotations.Nullable;
 
 /** The limits of the liveness checks, which derive from the protocol's timeouts and the environment. */
 public final class ScenarioLimits implements ProgressLimits {
@@ -68,13 +67,15 @@ public final class ScenarioLimits implements ProgressLimits {
 
     @Override
     public Optional<Duration> chosenLimit() {
-        return Optional.ofNullable(scenario.checks().hasSetWatchdog() ? scenario.checks().watchdog() : null);
+        return Optional.ofNullable(
+                scenario.checks().hasSetWatchdog() ? scenario.checks().watchdog() : null);
     }
 
     @Override
     public Duration recoveryBound(Duration since) {
         try {
-            Duration bound = deployment.livenessBound(new Synchrony(since, timeouts.get().environment.hop()));
+            Duration bound = deployment.livenessBound(
+                    new Synchrony(since, timeouts.get().environment.hop()));
             return bound == null ? Duration.ZERO : TimeBounds.saturated(bound);
         } catch (IllegalArgumentException noBoundWithTheseOptions) {
             return Duration.ZERO;
@@ -102,7 +103,12 @@ public final class ScenarioLimits implements ProgressLimits {
         return fault instanceof LinkFault.Degrade links
                 && links.loss() + links.corrupt() == 0
                 && links.bandwidth() == null
-                && timeouts.get().environment.addedDelay(fault).multipliedBy(SLIGHT_DELAYS_PER_REACTION).compareTo(reactionTime()) < 0;
+                && timeouts.get()
+                                .environment
+                                .addedDelay(fault)
+                                .multipliedBy(SLIGHT_DELAYS_PER_REACTION)
+                                .compareTo(reactionTime())
+                        < 0;
     }
 
     @Override
@@ -127,14 +133,18 @@ public final class ScenarioLimits implements ProgressLimits {
 
     @Override
     public @Nullable String whyActionsMayStopService() {
-        return deployment.survivesAdministration() ? null : "these options guarantee no bound after an administrative action";
+        return deployment.survivesAdministration()
+                ? null
+                : "these options guarantee no bound after an administrative action";
     }
 
     @Override
     public @Nullable String whyClientsMayGiveUp(boolean wasAdministered, boolean mustAllSucceed) {
         if (deployment
                 .giveUpAfter()
-                .filter(limit -> limit.dividedBy(HOPS_PER_OPERATION).compareTo(timeouts.get().environment.hop()) < 0)
+                .filter(limit -> limit.dividedBy(HOPS_PER_OPERATION)
+                                .compareTo(timeouts.get().environment.hop())
+                        < 0)
                 .isPresent()) {
             return deployment.giveUpOption() + " is shorter than an operation may take on this network";
         } else if (!mustAllSucceed || !deployment.clientsGiveUp()) {
@@ -168,7 +178,8 @@ public final class ScenarioLimits implements ProgressLimits {
             environment = new Environment(scenario);
             Duration round = longestTimeout(scenario, deployment, watchdog).plus(environment.hop());
             reaction = Comparators.max(MIN_REACTION, round.multipliedBy(ROUNDS_TO_REACT));
-            double seconds = ROUNDS_TO_STARVE * round.toNanos() / 1e9 / StrictMath.pow(1 - environment.loss(), HOPS_PER_ATTEMPT);
+            double seconds =
+                    ROUNDS_TO_STARVE * round.toNanos() / 1e9 / StrictMath.pow(1 - environment.loss(), HOPS_PER_ATTEMPT);
             Duration rounds = Duration.ofSeconds((long) Math.ceil(Math.min(seconds, TimeBounds.UNLIMITED.toSeconds())));
             Duration derived = Comparators.max(MIN_LIMIT, rounds.plus(environment.lossRecovery()));
             limit = scenario.checks().hasSetWatchdog() ? Comparators.max(derived, watchdog) : derived;
@@ -177,7 +188,8 @@ public final class ScenarioLimits implements ProgressLimits {
         /** If the protocol declares no timeouts, every duration in its options counts as one, so that guess is capped. */
         private static Duration longestTimeout(Scenario scenario, Deployment<?> deployment, Duration watchdog) {
             Duration timeout = Collections.max(ProtocolTimeouts.of(deployment));
-            for (ReplicaSettings replica : ReplicaSettings.ofOverridden(scenario).values()) {
+            for (ReplicaSettings replica :
+                    ReplicaSettings.ofOverridden(scenario).values()) {
                 for (Deployment<?> other : replica.deployments().values()) {
                     timeout = Comparators.max(timeout, Collections.max(ProtocolTimeouts.of(other)));
                 }

@@ -48,7 +48,7 @@ class CoreLivenessTest {
             IntUnaryOperator.identity(),
             new LivenessGuarantees(new Quorum(3, 2, null), 0, true, false, EnumSet.of(PermanentFault.CRASH), rule),
             new CoreLiveness.Demand(Duration.ZERO, Duration.ZERO, Duration.ofSeconds(10), false, Backlog.Order.NONE),
-            new Excuses() {});
+            new Excuses(null));
 
     private void invoke(int second, int client, long id) {
         check.observe(second * SECOND, client, new ClientEvent.Invoked(id, new KeyValueOperation.Get("k")));

@@ -42,22 +42,22 @@ class ClientStarvationTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            {victims: ALL}                      | no operation of client
-            {victims: ALL, fails: true}         | no operation of client
-            {victims: ONE_CLIENT}               | no operation of client 4 succeeded
-            {victims: ONE_CLIENT, fails: true}  | no operation of client 4 succeeded
+            {victims: ALL}                      | of client 3 succeeded
+            {victims: ALL, fails: true}         | of client 3 succeeded
+            {victims: ONE_CLIENT}               | of client 4 succeeded
+            {victims: ONE_CLIENT, fails: true}  | of client 4 succeeded
             {victims: READS}                    | no get of client
             {victims: READS, fails: true}       | no get of client
             {victims: WRITES, fails: true}      | no put of client
             {victims: ALL, from: 13s}           | succeeded from 13
             {victims: ONE_CLIENT, from: 13s}    | client 4 succeeded from 13
-            {victims: ONE_CLIENT, until: 10s}   | no operation of client 4 succeeded
+            {victims: ONE_CLIENT, until: 10s}   | of client 4 succeeded
             """)
     void anUnservedClientFailsTheRun(String options, String symptom) {
         CheckResult check = progress("options=" + options);
 
         assertThat(check.status()).isEqualTo(CheckStatus.FAILED);
-        assertThat(check.reason()).contains(symptom, "no fault was in effect", "checks.watchdog");
+        assertThat(check.reason()).contains(symptom, "checks.watchdog");
     }
 
     @ParameterizedTest
@@ -83,7 +83,7 @@ class ClientStarvationTest {
                 "groups=2",
                 "nodes=6",
                 "clients=4",
-                "faults=[pause: {node: 0, at: 1s, lasts: 100ms, every: 1s, times: 18}]");
+                "faults=[pause: {node: 0, at: 1s, lasts: 1s, every: 2s, times: 9}]");
 
         assertThat(check.status()).isEqualTo(CheckStatus.FAILED);
         assertThat(check.reason()).contains("in group 1");
@@ -102,11 +102,11 @@ class ClientStarvationTest {
                 "faults=[isolate: {node: 2, at: 1s}]",
                 "network.loss=0.5"
             })
-    void aWaitThatIsTooShortOrMayBeExplainedFailsInARepeat(String change) {
+    void aWaitThatIsTooShortOrMayBeExplainedFailsInTheCalmPhase(String change) {
         CheckResult check = progress("options.victims=ONE_CLIENT", change);
 
         assertThat(check.status()).isEqualTo(CheckStatus.FAILED);
-        assertThat(check.reason()).startsWith("the run ends in a stall, and fails with duration=");
+        assertThat(check.reason()).startsWith("the load stopped at");
     }
 
     @ParameterizedTest
@@ -137,7 +137,7 @@ class ClientStarvationTest {
                 .bind();
 
         assertThat(progress(changes).status()).isEqualTo(CheckStatus.FAILED);
-        assertThat(progress(claimsNothing).status()).isEqualTo(CheckStatus.UNDECIDED);
+        assertThat(progress(claimsNothing).status()).isEqualTo(CheckStatus.PASSED);
     }
 
     @ParameterizedTest
@@ -155,13 +155,13 @@ class ClientStarvationTest {
     }
 
     @Test
-    void aLongWaitAmongFrequentShortFaultsIsUndecided() {
+    void frequentShortFaultsDoNotExcuseALongWait() {
         CheckResult check = progress(
                 "options={victims: ONE_CLIENT, from: 2s, until: 18s}",
                 "faults=[pause: {node: 2, at: 1s, lasts: 100ms, every: 2s, times: 9}]");
 
-        assertThat(check.status()).isEqualTo(CheckStatus.UNDECIDED);
-        assertThat(check.reason()).contains("for over 5s in which it was connected to all replicas");
+        assertThat(check.status()).isEqualTo(CheckStatus.FAILED);
+        assertThat(check.reason()).contains("of client 4 succeeded from 2");
     }
 
     @Test
@@ -175,8 +175,7 @@ class ClientStarvationTest {
                 disk: {writeByteNanos: 6000}
                 """));
 
-        assertThat(check.status()).isEqualTo(CheckStatus.UNDECIDED);
-        assertThat(check.reason()).contains("was overloaded");
+        assertThat(check.status()).isEqualTo(CheckStatus.PASSED);
     }
 
     @ParameterizedTest

@@ -33,14 +33,12 @@ class GroupProgressTest {
     }
 
     @Test
-    void overloadedGroupsShareOneRepetitionOfTheRun() {
+    void overloadedGroupsAreDecidedWithoutASecondSimulation() {
         int before = NeglectfulProtocol.REPLICAS_CREATED.get();
 
-        RunResult result = run(
-                "workload={openLoop: {start: 1s, rate: 120}}", "costs.receiveMessage=100ms", "options.givesUp=true");
-
-        assertThat(result.undecided()).hasSize(4).allMatch(part -> part.reason().contains("was overloaded"));
-        assertThat(NeglectfulProtocol.REPLICAS_CREATED.get() - before).isEqualTo(2 * 12);
+        assertPassed(run(
+                "workload={openLoop: {start: 1s, rate: 120}}", "costs.receiveMessage=50ms", "options.givesUp=true"));
+        assertThat(NeglectfulProtocol.REPLICAS_CREATED.get() - before).isEqualTo(12);
     }
 
     @Test
@@ -59,7 +57,7 @@ class GroupProgressTest {
     }
 
     @Test
-    void anIdleGroupWithoutAQuorumIsUndecided() {
+    void anIdleGroupWithoutAQuorumKeepsNobodyWaiting() {
         RunResult result = Runner.run(Scenario.fromYaml("""
                 protocol: raft
                 nodes: 6
@@ -70,7 +68,7 @@ class GroupProgressTest {
                 duration: 4s
                 """), 1);
 
-        assertThat(result.undecided()).singleElement().asString().contains("group 1", "no quorum");
+        assertPassed(result);
     }
 
     @Test
@@ -84,15 +82,11 @@ class GroupProgressTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"{victims: ALL, from: 3s}", "{victims: ALL, from: 3s, fails: true}"})
-    void aGroupWhoseOnlyOperationIsNotServedDoesNotPass(String options) {
+    void aGroupWhoseOnlyOperationIsNotServedFails(String options) {
         RunResult result =
                 run(script(FIRST_GROUP_IS_SERVED, "{at: 8s, client: 1, kind: GET, key: k1}"), "options=" + options);
 
-        // a pending operation can starve in a longer repeat, but one failure cannot
-        assertThat(options.contains("fails") ? result.undecided() : result.violations())
-                .singleElement()
-                .asString()
-                .contains("group 1");
+        assertThat(result.violations()).singleElement().asString().contains("group 1");
     }
 
     @ParameterizedTest
@@ -122,9 +116,8 @@ class GroupProgressTest {
         RunResult result =
                 run("machines={count: 3}", "workload={openLoop: {rate: 20}}", "faults=[crash: {machine: all, at: 2s}]");
 
-        assertThat(result.undecided())
-                .hasSize(4)
-                .filteredOn(part -> part.reason().contains("outside the fault model"))
+        assertThat(result.checks())
+                .filteredOn(check -> check.reason().contains("outside the fault model"))
                 .hasSize(1);
     }
 
@@ -138,6 +131,6 @@ class GroupProgressTest {
                 "faults=[corruptDisk: {machine: 0, at: 2s}, corruptDisk: {machine: 1, at: 2s}]",
                 "checks.watchdog=3s");
 
-        assertThat(result.violations()).singleElement().asString().contains("in group 1", "no progress since 5s");
+        assertThat(result.violations()).singleElement().asString().contains("in group 1", "succeeded from 5s");
     }
 }

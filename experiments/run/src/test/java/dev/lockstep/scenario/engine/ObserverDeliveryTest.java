@@ -76,7 +76,7 @@ class ObserverDeliveryTest {
     @Test
     void theChecksThatReadQueuesAreNeverDeferred() {
         assertThat(immediate(wired("{protocol: raft, checks: {synchronousHop: 10ms}}")))
-                .contains("RunExcuses", "Recovery", "ExcusedCheck");
+                .contains("RunLoad", "Recovery", "ExcusedCheck");
     }
 
     @Test

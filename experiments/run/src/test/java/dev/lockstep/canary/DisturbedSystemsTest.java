@@ -2,33 +2,29 @@ package dev.lockstep.canary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.measure.waits.Excuse;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.scenario.Verdicts;
-import dev.lockstep.scenario.Violation;
-import dev.lockstep.scenario.liveness.RunExcuses;
 import java.util.List;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Each {@link Excuse} prevents a false alarm: a correct system fails without it. */
+/** A correct system under each {@link Disturbance}, which would fail if its check did not allow for that. */
 @Tag("ci")
-class NeededExcusesTest {
+class DisturbedSystemsTest {
 
     private static final String RAFT =
             "{protocol: raft, nodes: 3, clients: 1, workload: {openLoop: {rate: 5}}, duration: 30s}";
 
-    /** Returns the changes to {@link #RAFT} under which only this excuse applies. */
-    private static String changes(Excuse excuse) {
-        return switch (excuse) {
+    /** Returns the changes to {@link #RAFT} under which a client waits for longer than its limit. */
+    private static String changes(Disturbance cause) {
+        return switch (cause) {
             case NO_QUORUM -> "checks.watchdog=10s; faults=[crash: {node: [0, 1], at: 2s, lasts: 15s}]";
             case FAULT ->
                 "protocol=neglectful; network.ordering=DATAGRAM; faults=[isolate: {node: 3, at: 2s, lasts: 24s}]; workload.openLoop.rate=20";
@@ -79,11 +75,11 @@ class NeededExcusesTest {
                     workload={closedLoop: {start: 0s}}; duration=8s""";
             case SHARED_MACHINE -> """
                     groups=10; nodes=30; clients=10; machines={count: 3, cores: 1}; costs.receiveMessage=30ms
-                    workload.openLoop.rate=50; checks.recovery=2s; duration=12s""";
+                    workload.openLoop.rate=50; checks={watchdog: null, recovery: 2s}; duration=12s""";
             case SLOW_HOP ->
                 "options={persistence: BLOCKING, electionTimeoutMin: 1s}; disk.fsync=3s; checks.synchronousHop=50ms; duration=40s";
             case OVERLOAD ->
-                "protocol=neglectful; options.givesUp=true; costs.receiveMessage=100ms; workload.openLoop={start: 1s, rate: 60}";
+                "protocol=neglectful; options.givesUp=true; costs.receiveMessage=50ms; workload.openLoop={start: 1s, rate: 60}";
             // the NIC has no room for the second copy of a request
             case FULL_QUEUE -> """
                     protocol=pbft; nodes=7; network={ordering: DATAGRAM, bandwidth: {rate: 1Gbps, queue: 100kB}}
@@ -92,37 +88,39 @@ class NeededExcusesTest {
         };
     }
 
-    private static String reason(Excuse excuse) {
-        return switch (excuse) {
+    /** Returns the reason for which the run is undecided, or nothing if it passes. */
+    private static String reason(Disturbance cause) {
+        return switch (cause) {
             case IMPATIENT_CLIENTS -> "giveUpAfter is shorter";
             case ADMINISTRATION -> "after an administrative action";
-            case BEYOND_FAULT_MODEL -> "beyond the fault model";
-            case LOAD_SHEDDING -> "shed load";
-            case BARE_QUORUM -> "no spare replica";
-            case BANDWIDTH_LIMIT -> "a bandwidth limit was busy";
-            case THROTTLED_TRANSFER -> "a throttle was delaying";
-            case RECOVERY -> "although a quorum was reachable";
-            case REAL_THREADS -> "on real threads";
+            case BEYOND_FAULT_MODEL -> "beyond the";
             case SHARED_MACHINE -> "the CPU of machine";
-            case SLOW_HOP, OVERLOAD -> "was overloaded";
-            case FULL_QUEUE -> "a full network queue";
+            case FULL_QUEUE -> "the calm phase reached its limit";
+            case SLOW_HOP -> "was overloaded";
             default -> "";
         };
     }
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "REAL_THREADS")
-    void aCorrectSystemFailsOnlyWithoutItsExcuse(Excuse excuse) {
-        assertNeeded(excuse, () -> Runner.run(scenario(changes(excuse)), 1));
+    void aCorrectSystemDoesNotFail(Disturbance cause) {
+        RunResult result = Runner.run(scenario(changes(cause)), 1);
+
+        assertThat(result.status())
+                .as("%s", result.checks())
+                .isEqualTo(reason(cause).isEmpty() ? CheckStatus.PASSED : CheckStatus.UNDECIDED);
+        assertThat(result.checks().toString()).contains(reason(cause));
     }
 
     @Test
     @Tag("slow")
     @Tag("full")
     @Tag("canary")
-    void soDoesAnOverloadedOneOnRealThreads() {
-        assertNeeded(
-                Excuse.REAL_THREADS, () -> LivenessMatrixTest.onRealThreads(scenario(changes(Excuse.REAL_THREADS))));
+    void norDoesAnOverloadedOneOnRealThreads() {
+        RunResult result = LivenessMatrixTest.onRealThreads(scenario(changes(Disturbance.REAL_THREADS)));
+
+        assertThat(result.status()).isEqualTo(CheckStatus.UNDECIDED);
+        assertThat(result.checks().toString()).contains("on real threads");
     }
 
     @ParameterizedTest
@@ -141,32 +139,10 @@ class NeededExcusesTest {
         String overload =
                 "nodes=4; clients=12; options.giveUpAfter=300ms; costs.apply=20ms; workload.openLoop.rate=150";
 
-        assertThat(Runner.run(scenario(overload), 1).status()).isEqualTo(CheckStatus.UNDECIDED);
+        Verdicts.assertPassed(Runner.run(scenario(overload), 1));
     }
 
     private static Scenario scenario(String changes) {
         return ScenarioTree.parse(RAFT).with(List.of(changes.split("; |\n"))).bind();
-    }
-
-    private static void assertNeeded(Excuse excuse, Supplier<RunResult> run) {
-        // one never recovers, and the TCP backoff of the other outlasts the limit
-        boolean missesCondition = excuse == Excuse.BAD_LUCK || excuse == Excuse.RECOVERY;
-        // the run ends during its fault, so a longer repeat decides it
-        boolean isLeftOpen = excuse.leavesUndecided() && excuse != Excuse.BANDWIDTH_LIMIT;
-        RunResult excused = run.get();
-        assertThat(excused.status())
-                .as("%s", excused.checks())
-                .isEqualTo(isLeftOpen || missesCondition ? CheckStatus.UNDECIDED : CheckStatus.PASSED);
-        assertThat(excused.checks().toString()).contains(reason(excuse));
-
-        System.setProperty(RunExcuses.WITHOUT, excuse.name());
-        try {
-            assertThat(run.get().violations())
-                    .as("the false alarm without %s", excuse)
-                    .extracting(Violation::invariant)
-                    .containsAnyOf("progress", "recovery", "liveness", "steady-leadership");
-        } finally {
-            System.clearProperty(RunExcuses.WITHOUT);
-        }
     }
 }

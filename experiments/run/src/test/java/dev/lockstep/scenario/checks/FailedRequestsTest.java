@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The condition for a pass of {@code progress}, on a store whose limit is five seconds. */
-class ServiceEvidenceTest {
+/** Requests that fail or get no response, in a store whose limit is five seconds. */
+class FailedRequestsTest {
 
     private static final String PAUSES = "faults=[pause: {node: 0, at: 1s, lasts: 20ms, every: 1s, times: 18}]";
     private static final String SPIKE = "costs.receiveMessage=5ms; options.givesUp=true; "
@@ -44,11 +44,11 @@ class ServiceEvidenceTest {
                 .orElseThrow();
     }
 
-    private static void assertUndecided(String changes, String reason) {
+    private static void assertFails(String changes, String reason) {
         CheckResult check = progress(changes);
 
-        assertThat(check.status()).isEqualTo(CheckStatus.UNDECIDED);
-        assertThat(check.reason()).contains(reason);
+        assertThat(check.status()).isEqualTo(CheckStatus.FAILED);
+        assertThat(check.reason()).containsPattern(reason);
     }
 
     @Tag("ci")
@@ -72,8 +72,8 @@ class ServiceEvidenceTest {
                 "overrides=[{nodes: [2], costs: {receiveMessage: 100ms}}]",
                 SPIKE
             })
-    void aStoreThatNeglectsEveryTwentiethRequestDoesNotPass(String changes) {
-        assertUndecided("options.victims=EVERY_TWENTIETH; " + changes, "requests failed, got no response or took over");
+    void aStoreThatNeglectsEveryTwentiethRequestFails(String changes) {
+        assertFails("options.victims=EVERY_TWENTIETH; " + changes, "requests failed while|the load stopped");
     }
 
     @Test
@@ -81,8 +81,7 @@ class ServiceEvidenceTest {
         Scenario scenario = scenario("options={victims: EVERY_TWENTIETH, fails: true, givesUp: true}; "
                 + "faults=[degrade: {at: 0s, lasts: 20s, delay: 10ms}]");
 
-        assertThat(progress(Runner.prepare(scenario, 1).withoutCalmRepeat()).status())
-                .isEqualTo(CheckStatus.UNDECIDED);
+        assertThat(progress(Runner.prepare(scenario, 1)).status()).isEqualTo(CheckStatus.FAILED);
     }
 
     @ParameterizedTest
@@ -98,10 +97,9 @@ class ServiceEvidenceTest {
         Scenario scenario =
                 scenario("options={victims: EVERY_TWENTIETH, timesOut: true, givesUp: true}; faults=[" + faults + "]");
 
-        CheckResult check = progress(Runner.prepare(scenario, 1).withoutCalmRepeat());
+        CheckResult check = progress(Runner.prepare(scenario, 1));
 
-        assertThat(check.status()).isEqualTo(CheckStatus.UNDECIDED);
-        assertThat(check.reason()).contains("requests failed");
+        assertThat(check.status()).isEqualTo(CheckStatus.FAILED);
     }
 
     @ParameterizedTest
@@ -126,22 +124,21 @@ class ServiceEvidenceTest {
                 + "options={victims: ALL, fails: true, from: 5001ms}; options.until=";
 
         assertThat(progress(rejecting + "5101ms").status()).isEqualTo(CheckStatus.PASSED);
-        assertUndecided(rejecting + "5111ms", "11 of 1,000 requests");
+        assertFails(rejecting + "5111ms", "11 of 1,000 requests");
     }
 
     @Test
-    void noneOfFewerThanAHundredRequestsMayFail() {
-        assertUndecided(
-                "workload.openLoop={rate: 5, arrivals: CONSTANT, start: 1s, stop: 11s}; clients=1; "
-                        + "options={victims: ALL, fails: true, from: 5100ms, until: 5300ms}",
-                "1 of 50 requests");
+    void nineOfAnyNumberOfRequestsMayFail() {
+        String rejecting = "workload.openLoop={rate: 10, arrivals: CONSTANT, start: 1s, stop: 11s}; clients=1; "
+                + "options={victims: ALL, fails: true, from: 5010ms}; options.until=";
+
+        assertThat(progress(rejecting + "5910ms").status()).isEqualTo(CheckStatus.PASSED);
+        assertFails(rejecting + "6010ms", "10 of 100 requests");
     }
 
     @Test
     void faultsDoNotResetTheWaitOfAGroup() {
-        assertUndecided(
-                "options={victims: ALL, from: 3s, until: 10s}; " + PAUSES,
-                "no operation succeeded for over 5s in which a client reached a quorum");
+        assertFails("options={victims: ALL, from: 3s, until: 10s}; " + PAUSES, "succeeded from 3");
     }
 
     @ParameterizedTest
@@ -154,10 +151,7 @@ class ServiceEvidenceTest {
     void nothingIsRequiredWithoutAQuorumThatIsLinkedBothWays(String faults) {
         Scenario scenario = scenario("options={victims: ALL, from: 3s, until: 10s}; " + faults);
 
-        assertThat(progress(Runner.prepare(scenario, 1).withoutCalmRepeat()).status())
-                .isEqualTo(CheckStatus.PASSED);
-        // the outage does not depend on the faults
-        assertThat(progress(Runner.prepare(scenario, 1)).status()).isEqualTo(CheckStatus.FAILED);
+        assertThat(progress(Runner.prepare(scenario, 1)).status()).isEqualTo(CheckStatus.PASSED);
     }
 
     @ParameterizedTest
@@ -172,19 +166,23 @@ class ServiceEvidenceTest {
     }
 
     @Test
-    void onlyTheLatestCutEarnsTimeToSettle() {
-        assertUndecided(
-                "options={victims: ALL, from: 3s, until: 30s}; duration=45s; "
-                        + "faults=[partition: {groups: [[0], [1], [2]], at: 3s, lasts: 1s, every: 2s, times: 13}]",
-                "no operation");
+    void frequentCutsExcuseAnOutageOnlyForAsLongAgain() {
+        String cuts =
+                "faults=[partition: {groups: [[0], [1], [2]], at: 3s, lasts: 1s, every: 2s, times: 13}]; duration=120s; ";
+
+        assertThat(progress(cuts + "options={victims: ALL, from: 3s, until: 30s}")
+                        .status())
+                .isEqualTo(CheckStatus.PASSED);
+        assertFails(cuts + "options={victims: ALL, from: 3s, until: 115s}", "succeeded from 3");
     }
 
     @Test
     void gossipWhoseRoundTripExceedsItsTimeoutIsUndecided() {
-        assertUndecided(
-                "protocol=gossip; options.answerTimeout=1s; network.topology.mesh.delay=600ms; "
-                        + "workload.openLoop.rate=5; duration=40s",
-                "answerTimeout is shorter");
+        CheckResult check = progress("protocol=gossip; options.answerTimeout=1s; network.topology.mesh.delay=600ms; "
+                + "workload.openLoop.rate=5; duration=40s");
+
+        assertThat(check.status()).isEqualTo(CheckStatus.UNDECIDED);
+        assertThat(check.reason()).contains("answerTimeout is shorter");
     }
 
     @Tag("slow")
