@@ -70,7 +70,7 @@ final class JavaCalls {
         if (result.status() == CheckStatus.FAILED) {
             assertThatThrownBy(result::assertSafe).isInstanceOf(AssertionError.class);
         }
-        return new Report(result.status() == CheckStatus.FAILED, result.toString());
+        return new Report(result.status() == CheckStatus.FAILED, result.toString()).showing(result.status());
     }
 
     static Report query(Subject subject) {
@@ -165,8 +165,8 @@ final class JavaCalls {
                 result.failures().stream()
                         .map(run -> run.violation().text())
                         .toList()
-                        .toString());
-    }
+.toString()).showing(result.checks().status());
+ }
 
     static Report scorecard(Subject subject) {
         String text = Scorecard.of(subject.scenario().protocol(), Commands.partner(subject))
@@ -183,7 +183,8 @@ final class JavaCalls {
             cluster.runFor(subject.scenario().duration());
             return grade(subject, cluster.finish());
         } catch (AssertionError failure) {
-            return new Report(true, String.valueOf(failure.getMessage()));
+            String text = String.valueOf(failure.getMessage());
+            return text.contains("never found a node") ? Report.withoutVerdict(text) : new Report(true, text);
         }
     }
 
@@ -252,7 +253,7 @@ final class JavaCalls {
         Thresholds thresholds = thresholds(subject);
         thresholds.add(result, "canary");
         return new Report(
-                !result.held() || !thresholds.areKept(), LockstepMapper.json().write(result) + thresholds.crossed());
+                !result.held() || !thresholds.areKept(), LockstepMapper.json().write(result) + thresholds.crossed()).showing(result.status());
     }
 
     private static Thresholds thresholds(Subject subject) {

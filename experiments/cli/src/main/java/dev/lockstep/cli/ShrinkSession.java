@@ -1,5 +1,6 @@
 package dev.lockstep.cli;
 
+import dev.lockstep.scenario.Verdict;
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
 import com.google.common.math.IntMath;
@@ -40,7 +41,7 @@ public final class ShrinkSession {
     private final CommandSession session;
     private final ShrinkLimits limits;
     private final boolean json;
-    private boolean isUndecided;
+    private Verdict ofReplay = Judge.ofFix(null);
 
     public ShrinkSession(CommandSession session, ShrinkLimits limits, boolean json) {
         this.session = session;
@@ -96,7 +97,7 @@ public final class ShrinkSession {
             if (e.isAnotherFailure()) {
                 return ExitCode.of(Judge.ofViolations(e.violations()), session);
             }
-            return isUndecided ? ExitCode.UNDECIDED : ExitCode.HELD;
+            return ExitCode.of(ofReplay, session);
         } catch (CancellationException e) {
             if (session.isInterrupted()) {
                 session.messages().println("shrinking did not finish: interrupted before the failure was reproduced");
@@ -117,8 +118,8 @@ public final class ShrinkSession {
                 throw e;
             }
             LastingReplay replay = LastingReplay.of(capsule, ProgressListener.cancellingWhen(session::isInterrupted));
-            isUndecided = replay.whyUndecided() != null;
-            if (isUndecided) {
+            ofReplay = Judge.ofFix(replay.whyUndecided());
+ if (ofReplay.isOpen()) {
                 session.messages().println("UNDECIDED: no check failed, but " + replay.whyUndecided());
             }
             Capsule other = replay.otherRun().orElseThrow(() -> e);

@@ -1,5 +1,9 @@
 package dev.lockstep.cli.failure;
 
+import java.util.List;
+import dev.lockstep.measure.LinearizableClients;
+import dev.lockstep.scenario.Cause;
+import dev.lockstep.scenario.Judge;
 import dev.lockstep.cli.CommandSession.SharedOption;
 import dev.lockstep.cli.ExitCode;
 import dev.lockstep.cli.OptionValues;
@@ -66,9 +70,20 @@ public final class CheckCommand extends Subcommand {
             check = HistoryCheck.of(file, model, initial, limit, progress);
         }
         session.print(() -> check, out -> print(check, out));
-        boolean isUndecided = !check.undecided().isEmpty();
-        boolean fails = check.contradiction() != null || check.lacksSuccess() || (strict && isUndecided);
-        return fails ? ExitCode.FAILED : isUndecided ? ExitCode.UNDECIDED : ExitCode.HELD;
+        return ExitCode.of(Judge.weigh(causes(check), true), session);
+    }
+
+    private List<Cause> causes(HistoryCheck check) {
+        if (check.contradiction() != null) {
+            return List.of(new Cause.CheckFailed(LinearizableClients.NAME));
+        } else if (check.lacksSuccess()) {
+            return List.of(new Cause.RequirementMissed("no operation succeeded"));
+        }
+        return check.undecided().stream()
+                .<Cause>map(part -> strict
+                        ? new Cause.RequirementMissed("--strict tolerates no undecided part: " + part)
+                        : new Cause.CheckUndecided(LinearizableClients.NAME, part))
+                .toList();
     }
 
     private void print(HistoryCheck check, PrintStream out) {
