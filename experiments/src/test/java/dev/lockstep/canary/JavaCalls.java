@@ -161,12 +161,13 @@ final class JavaCalls {
                 .seeds(1, 2)
                 .run(run -> thresholds.add(run.result(), "canary"));
         return new Report(
-                !result.held() || !thresholds.areKept(),
-                result.failures().stream()
-                        .map(run -> run.violation().text())
-                        .toList()
-.toString()).showing(result.checks().status());
- }
+                        !result.held() || !thresholds.areKept(),
+                        result.failures().stream()
+                                .map(run -> run.violation().text())
+                                .toList()
+                                .toString())
+                .showing(result.checks().status());
+    }
 
     static Report scorecard(Subject subject) {
         String text = Scorecard.of(subject.scenario().protocol(), Commands.partner(subject))
@@ -253,7 +254,9 @@ final class JavaCalls {
         Thresholds thresholds = thresholds(subject);
         thresholds.add(result, "canary");
         return new Report(
-                !result.held() || !thresholds.areKept(), LockstepMapper.json().write(result) + thresholds.crossed()).showing(result.status());
+                        !result.held() || !thresholds.areKept(),
+                        LockstepMapper.json().write(result) + thresholds.crossed())
+                .showing(result.status());
     }
 
     private static Thresholds thresholds(Subject subject) {

@@ -1,8 +1,9 @@
 package dev.lockstep.canary;
 
-import dev.lockstep.scenario.CheckStatus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.lockstep.scenario.CheckStatus;
 
 /**
  * Whether an entry point signalled a failure, and all that it reported. Undecided is no failure.
@@ -12,7 +13,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
  */
 record Report(boolean failed, String text, boolean hasVerdict, CheckStatus status) {
     Report(boolean failed, String text, boolean hasVerdict) {
-        this(failed, text, hasVerdict, failed ? CheckStatus.FAILED : hasVerdict ? CheckStatus.PASSED : CheckStatus.UNDECIDED);
+        this(
+                failed,
+                text,
+                hasVerdict,
+                failed ? CheckStatus.FAILED : hasVerdict ? CheckStatus.PASSED : CheckStatus.UNDECIDED);
     }
 
     Report(boolean failed, String text) {

@@ -24,7 +24,7 @@ class SameVerdictTest {
 
     private static final int MAX_USUAL_COST = 3;
 
- @TempDir
+    @TempDir
     private Path directory;
 
     @AfterAll
@@ -37,9 +37,9 @@ class SameVerdictTest {
         Matrix matrix = new Matrix();
         for (EntryPoint entry : EntryPoint.values()) {
             if (!Matrix.IS_COMPLETE && entry.cost() > MAX_USUAL_COST) {
- continue;
- }
- for (CheckStatus expected : VERDICTS) {
+                continue;
+            }
+            for (CheckStatus expected : VERDICTS) {
                 whyNotRun(entry, expected)
                         .ifPresentOrElse(
                                 reason -> matrix.skip(entry + ", " + expected, reason),
@@ -70,7 +70,8 @@ class SameVerdictTest {
                             EXPLORE_MERGED,
                             JAVA_SCORECARD,
                             JAVA_EXPLORATION,
-                            GENERATED_SCENARIOS -> verdict == CheckStatus.UNDECIDED ? "it chooses its own faults" : null;
+                            GENERATED_SCENARIOS ->
+                        verdict == CheckStatus.UNDECIDED ? "it chooses its own faults" : null;
                     default -> null;
                 });
     }

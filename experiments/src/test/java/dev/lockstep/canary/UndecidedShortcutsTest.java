@@ -105,7 +105,9 @@ class UndecidedShortcutsTest {
     void aTriggerThatInjectsNothingLeavesTheRunUndecided(String fault) throws IOException {
         write(RAFT + "faults: [{" + fault + "}]");
 
-        assertThat(run(ExitCode.UNDECIDED, "run ~/s.yaml")).contains("never injected anything").doesNotContain("all checks held");
+        assertThat(run(ExitCode.UNDECIDED, "run ~/s.yaml"))
+                .contains("never injected anything")
+                .doesNotContain("all checks held");
         assertThat(run(ExitCode.UNDECIDED, "sweep ~/s.yaml --seeds=2")).contains("never injected anything");
         run(ExitCode.HELD, "run ~/s.yaml --set=checks.undecided=REPORT");
         run(ExitCode.FAILED, "run ~/s.yaml --threshold=latency.p50<1us");
@@ -114,7 +116,7 @@ class UndecidedShortcutsTest {
     @Test
     void aFaultThatTheRunDoesNotReachLeavesOnlyGatesUndecided() throws IOException {
         write(RAFT.replace("6s", "30s") + "faults: [{crash: {node: 0, at: 20s}}]");
- String shortened = " ~/s.yaml --duration=6s";
+        String shortened = " ~/s.yaml --duration=6s";
         String bounded = shortened + " --threshold=downtimeSeconds<0.5";
 
         run(ExitCode.HELD, "run" + shortened);

@@ -1,6 +1,5 @@
 package dev.lockstep.cli;
 
-import dev.lockstep.scenario.Verdict;
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
 import com.google.common.math.IntMath;
@@ -10,6 +9,7 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.results.Outcome;
 import dev.lockstep.scenario.Judge;
 import dev.lockstep.scenario.ProgressListener;
+import dev.lockstep.scenario.Verdict;
 import dev.lockstep.scenario.progress.ConsoleProgress;
 import dev.lockstep.shrink.LastingReplay;
 import dev.lockstep.shrink.NotReproducedException;
@@ -119,7 +119,7 @@ public final class ShrinkSession {
             }
             LastingReplay replay = LastingReplay.of(capsule, ProgressListener.cancellingWhen(session::isInterrupted));
             ofReplay = Judge.ofFix(replay.whyUndecided());
- if (ofReplay.isOpen()) {
+            if (ofReplay.isOpen()) {
                 session.messages().println("UNDECIDED: no check failed, but " + replay.whyUndecided());
             }
             Capsule other = replay.otherRun().orElseThrow(() -> e);

@@ -1,5 +1,6 @@
 package dev.lockstep.scenario;
 
+import dev.lockstep.check.Examined;
 import dev.lockstep.node.Internal;
 
 /** The reasons for which a check does not run although nothing is wrong: the scenario does not request it. */
@@ -20,6 +21,11 @@ public enum NotEnabled {
 
     NotEnabled(String reason) {
         this.reason = reason;
+    }
+
+    /** Returns what a check reports that does not run for this reason. */
+    public Examined examined() {
+        return new Examined(0, "", reason, Examined.Kind.NOT_ENABLED);
     }
 
     /** Returns the {@link CheckResult#reason}. */

@@ -46,10 +46,13 @@ class JudgeTest {
     void theWordsOfAReasonDecideNothing() {
         List<CheckResult> checks = List.of(
                 new CheckResult("known failure x", UNDECIDED, null, "", "known failure x occurred"),
-                new CheckResult("y", NOT_RUN, 0L, "", NotEnabled.RECOVERY.examined().reason()));
+                new CheckResult(
+                        "y", NOT_RUN, 0L, "", NotEnabled.RECOVERY.examined().reason()));
 
-        assertThat(Judge.ofChecks(Expectations.DEFAULT, checks.subList(0, 1)).isOpen()).isTrue();
-        assertThat(Judge.ofChecks(Expectations.DEFAULT, checks.subList(1, 2)).isOpen()).isTrue();
+        assertThat(Judge.ofChecks(Expectations.DEFAULT, checks.subList(0, 1)).isOpen())
+                .isTrue();
+        assertThat(Judge.ofChecks(Expectations.DEFAULT, checks.subList(1, 2)).isOpen())
+                .isTrue();
     }
 
     @Test
@@ -74,7 +77,8 @@ class JudgeTest {
             NoEffect.Kind kind, boolean isGenerated, String stopped, CheckStatus expected) {
         FaultWindow fault = new FaultWindow("f", 1, 1, new NoEffect("", "f", isGenerated, kind));
 
-        assertThat(Judge.ofRun(Expectations.DEFAULT, List.of(SAFE), List.of(fault), stopped).status())
+        assertThat(Judge.ofRun(Expectations.DEFAULT, List.of(SAFE), List.of(fault), stopped)
+                        .status())
                 .isEqualTo(expected);
     }
 
@@ -89,7 +93,9 @@ class JudgeTest {
         RunResult result =
                 Runner.run(Scenario.fromYaml("{protocol: raft, nodes: 3, duration: 4s, faults: [" + fault + "]}"), 1);
 
-        assertThat(result.faults().getFirst().noEffect()).extracting(NoEffect::kind).isEqualTo(kind);
+        assertThat(result.faults().getFirst().noEffect())
+                .extracting(NoEffect::kind)
+                .isEqualTo(kind);
         assertThat(result.status()).isEqualTo(status);
     }
 
@@ -125,7 +131,8 @@ class JudgeTest {
     void aCheckCountsAsOpenInExactlyTheRunsInWhichNoKnownFailureIsItsReason() {
         List<CheckResult> known = List.of(
                 OCCURRED,
-                new CheckResult("progress", UNDECIDED, null, "", "known failure stop occurred", Kind.AFTER_KNOWN_FAILURE));
+                new CheckResult(
+                        "progress", UNDECIDED, null, "", "known failure stop occurred", Kind.AFTER_KNOWN_FAILURE));
         List<CheckResult> open = List.of(OCCURRED, new CheckResult("progress", UNDECIDED, null, "", "too slow"));
 
         CheckSummary summary = CheckSummary.of(known)

@@ -435,7 +435,7 @@ final class FinalReadsCheck implements Invariant {
     @Override
     public Examined examined() {
         if (phase.isZero()) {
-            return Examined.nothing(NotEnabled.FINAL_READS.reason());
+            return NotEnabled.FINAL_READS.examined();
         }
         if (faults == null) {
             return Examined.nothing(

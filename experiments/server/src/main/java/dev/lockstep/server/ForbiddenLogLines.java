@@ -83,8 +83,6 @@ final class ForbiddenLogLines implements Invariant {
 
     @Override
     public Examined examined() {
-        return !hasPatterns
-                ? Examined.nothing(NotEnabled.FORBIDDEN_LOG_LINES.reason())
-                : Examined.of(lines, "log lines");
+        return !hasPatterns ? NotEnabled.FORBIDDEN_LOG_LINES.examined() : Examined.of(lines, "log lines");
     }
 }

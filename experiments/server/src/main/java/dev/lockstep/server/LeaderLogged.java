@@ -59,7 +59,7 @@ final class LeaderLogged implements Invariant {
     @Override
     public Examined examined() {
         if (cluster.clients() == 0) {
-            return Examined.nothing(NotEnabled.NO_CLIENTS.reason());
+            return NotEnabled.NO_CLIENTS.examined();
         }
         return announcements == 0
                 ? Examined.nothing("no server logged a line that matches options.log.leader")

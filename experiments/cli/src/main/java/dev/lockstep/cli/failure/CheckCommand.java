@@ -1,21 +1,21 @@
 package dev.lockstep.cli.failure;
 
-import java.util.List;
-import dev.lockstep.measure.LinearizableClients;
-import dev.lockstep.scenario.Cause;
-import dev.lockstep.scenario.Judge;
 import dev.lockstep.cli.CommandSession.SharedOption;
 import dev.lockstep.cli.ExitCode;
 import dev.lockstep.cli.OptionValues;
 import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
 import dev.lockstep.data.NumberFormats;
+import dev.lockstep.measure.LinearizableClients;
 import dev.lockstep.page.Banner;
 import dev.lockstep.page.Tone;
 import dev.lockstep.recorded.HistoryCheck;
+import dev.lockstep.scenario.Cause;
+import dev.lockstep.scenario.Judge;
 import dev.lockstep.scenario.progress.ConsoleProgress;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

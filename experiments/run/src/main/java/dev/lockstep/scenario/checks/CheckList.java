@@ -4,6 +4,7 @@ import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.check.Undecided;
 import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.scenario.NotEnabled;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +42,12 @@ final class CheckList {
         all.add(Invariant.notApplicable(name, reason));
     }
 
-    /** Like {@link #skip}, for a check that the scenario enables and that therefore has one of the {@link CheckLedger#verdicts}. */
+    /** Lists a check that the scenario does not request. */
+    void skip(String name, NotEnabled why) {
+        all.add(new Idle(name, why.examined(), List.of()));
+    }
+
+    /** Like {@link #skip(String, String)}, for a check that the scenario enables and that therefore has one of the {@link CheckLedger#verdicts}. */
     void skipEnabled(String name, String reason) {
         all.add(new Idle(name, Examined.nothing(reason), List.of(ProtocolEvent.class)));
     }

@@ -11,6 +11,7 @@ import dev.lockstep.measure.LinearizableClients;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ExternalSystem;
 import dev.lockstep.scenario.CheckResult;
+import dev.lockstep.scenario.CheckResult.Kind;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.Delivery;
 import dev.lockstep.scenario.KnownFailure;
@@ -163,7 +164,8 @@ final class KnownFailures {
     /** Returns the entries that the ledger gains: the checks that are undecided or switched off, and the count of each known failure. */
     synchronized List<CheckResult> results() {
         List<CheckResult> results = new ArrayList<>();
-        reasons.forEach((check, reason) -> results.add(CheckResult.uncounted(check, CheckStatus.UNDECIDED, reason)));
+        reasons.forEach((check, reason) ->
+                results.add(new CheckResult(check, CheckStatus.UNDECIDED, null, "", reason, Kind.AFTER_KNOWN_FAILURE)));
         for (int i = 0; i < entries.size(); i++) {
             boolean hasOccurred = counts[i] > 0;
             results.add(new CheckResult(
@@ -171,10 +173,16 @@ final class KnownFailures {
                     hasOccurred ? CheckStatus.UNDECIDED : CheckStatus.NOT_RUN,
                     counts[i],
                     "times",
-                    hasOccurred ? "" : "if it is fixed, remove it from checks.known"));
+                    hasOccurred ? "" : "if it is fixed, remove it from checks.known",
+                    Kind.KNOWN_FAILURE));
         }
-        switchedOff.forEach((check, failure) -> results.add(CheckResult.uncounted(
-                KnownFailure.PREFIX + failure + KnownFailure.SWITCHED_OFF + check, CheckStatus.UNDECIDED, "")));
+        switchedOff.forEach((check, failure) -> results.add(new CheckResult(
+                KnownFailure.PREFIX + failure + KnownFailure.SWITCHED_OFF + check,
+                CheckStatus.UNDECIDED,
+                null,
+                "",
+                "",
+                Kind.SWITCHED_OFF)));
         return results;
     }
 
