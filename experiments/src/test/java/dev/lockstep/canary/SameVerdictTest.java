@@ -91,8 +91,7 @@ class SameVerdictTest {
                         verdict == CheckStatus.FAILED ? Defect.WRONG_READS : Defect.NONE,
                         entry.isRealTime() ? "3s" : "10s"));
         Subject subject = new Subject(scenario, Subject.NO_BOUND, Files.createTempDirectory(directory, "cell"));
-        return verdict == CheckStatus.UNDECIDED
-                ? subject.with("faults=[crash: {node: previous leader, at: 1s}]")
-                : subject;
+        // the canary has no leader
+        return verdict == CheckStatus.UNDECIDED ? subject.with("faults=[crash: {node: leader, at: 1s}]") : subject;
     }
 }

@@ -174,12 +174,14 @@ final class ExplorationSession implements HuntListener {
     @Override
     public void found(Finding finding) {
         Capsule capsule = finding.capsule();
-        store.write(finding, capsule);
-        store.save(explorer.trail(), false);
+
         progress.printAbove(() -> messages.println("seed " + capsule.seed() + ": "
                 + (capsule.violation().invariant().equals(FailedCode.OBSERVER)
                         ? "a check threw an exception"
                         : capsule.violation().invariant() + " is violated")));
         messages.flush();
+        // after the message, which a full disk must not suppress
+        store.write(finding, capsule);
+        store.save(explorer.trail(), false);
     }
 }
