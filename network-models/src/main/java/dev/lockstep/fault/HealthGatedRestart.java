@@ -120,6 +120,7 @@ public final class HealthGatedRestart {
         for (Fault step : trigger.inject()) {
             PlanEntry entry = injector.entries().reserve(startingAt(trigger.at(), step), step, origin);
             entry.outcome = () -> restart.whyNotBegun;
+            entry.stage = FaultInjector.Stage.REACHED;
             restart.steps.add(entry);
         }
         restart.awaitHealthAfter(Duration.ZERO);

@@ -23,7 +23,9 @@ final class PlanEntry {
     Fault resolved;
 
     /** Supplies the reason why the fault has had no effect, or null if it has had one. */
-    Supplier<@Nullable String> outcome = () -> FaultInjector.AFTER_THE_END;
+    Supplier<@Nullable String> outcome = () -> "the run ended before it";
+
+    FaultInjector.Stage stage = FaultInjector.Stage.NOT_REACHED;
 
     boolean isSkipped;
 

@@ -74,17 +74,22 @@ record FaultOutcomes(List<FaultWindow> windows, FaultPlan effective, Map<Fault, 
                                 window.fault(),
                                 window.fromSeconds(),
                                 window.fromSeconds(),
-                                new FaultWindow.NoEffect(
-                                        reason,
-                                        planned,
-                                        isGenerated,
-                                        dev.lockstep.store.migration.StoredVerdicts.kindOfFault(reason))));
+                                new FaultWindow.NoEffect(reason, planned, isGenerated, kind(injector.stage(i)))));
             }
         }
         FaultEnds ends = new FaultEnds(resolved);
         Set<Fault> endless =
                 effective.stream().filter(fault -> ends.of(fault) == null).collect(Collectors.toSet());
         return new FaultOutcomes(List.copyOf(windows), new FaultPlan(effective), lostData, endless);
+    }
+
+    private static FaultWindow.NoEffect.Kind kind(FaultInjector.Stage stage) {
+        return switch (stage) {
+            case NOT_REACHED -> FaultWindow.NoEffect.Kind.NOT_REACHED;
+            case ROLE_VACANT -> FaultWindow.NoEffect.Kind.ROLE_VACANT;
+            case ARMED -> FaultWindow.NoEffect.Kind.NOT_TRIGGERED;
+            case REACHED -> FaultWindow.NoEffect.Kind.HARMLESS;
+        };
     }
 
     /** Returns the scenario's fault for each listed fault of the run. Its sets are the same for all seeds. */

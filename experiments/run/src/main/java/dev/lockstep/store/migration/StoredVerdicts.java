@@ -113,7 +113,7 @@ public final class StoredVerdicts {
         return NOT_ENABLED.contains(reason) ? CheckResult.Kind.NOT_ENABLED : CheckResult.Kind.CHECK;
     }
 
-    public static NoEffect.Kind kindOfFault(String reason) {
+    private static NoEffect.Kind kindOfFault(String reason) {
         if (reason.startsWith("it never began, because ")) {
             return NoEffect.Kind.ROLE_VACANT;
         } else if (reason.startsWith("it never fired: ") || reason.startsWith("it fired, but a heal or the end")) {
