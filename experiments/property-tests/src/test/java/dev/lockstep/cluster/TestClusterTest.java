@@ -9,6 +9,7 @@ import dev.lockstep.fault.Faults;
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.host.TriggerPoint;
+import dev.lockstep.measure.OperationCounts;
 import dev.lockstep.node.Node;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Outcome;
@@ -18,13 +19,18 @@ import dev.lockstep.raft.ServerMessage.AppendEntries;
 import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.Checks;
+import dev.lockstep.scenario.Expectations;
 import dev.lockstep.scenario.FaultWindow;
+import dev.lockstep.scenario.Judge;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.scenario.Verdict;
+import dev.lockstep.scenario.results.EndedRun;
 import dev.lockstep.workload.Workloads;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -299,11 +305,35 @@ class TestClusterTest {
         List<CheckResult> search = List.of(CheckResult.uncounted("linearizability", CheckStatus.UNDECIDED, "too long"));
         List<CheckResult> outage = List.of(CheckResult.uncounted("progress", CheckStatus.UNDECIDED, "no quorum"));
 
-        assertThat(ClusterReport.undecidedSafety(raft, search, () -> 9))
-                .contains("linearizability is undecided: too long");
-        assertThat(ClusterReport.undecidedSafety(raft, search, () -> 0)).isEmpty();
-        assertThat(ClusterReport.undecidedSafety(waived, search, () -> 9)).isEmpty();
-        assertThat(ClusterReport.undecidedSafety(raft, outage, () -> 9)).isEmpty();
+        assertThat(whyOpen(raft, search, 9)).contains("linearizability is undecided: too long");
+        assertThat(whyOpen(raft, search, 0)).isEmpty();
+        assertThat(whyOpen(waived, search, 9)).isEmpty();
+        assertThat(whyOpen(raft, outage, 9)).isEmpty();
+    }
+
+    private static Optional<String> whyOpen(Scenario scenario, List<CheckResult> checks, long operations) {
+        Verdict verdict = Judge.ofChecks(Expectations.of(scenario.checks()), checks);
+        OperationCounts counts = new OperationCounts(operations, operations, 0, 0, 0);
+        return ClusterReport.whyOpen(scenario, new EndedRun(verdict, checks, List.of(), List.of(), counts, () -> {
+            throw new AssertionError("a verdict needs no metrics");
+        }));
+    }
+
+    @Test
+    void aTestInWhichNoOperationSucceededFailsUnlessItWaivesTheVerdict() {
+        assertThatThrownBy(() -> putWithoutQuorum("{}"))
+                .isInstanceOf(AssertionError.class)
+                .hasMessageContaining("no operation succeeded, of 1 invoked");
+        putWithoutQuorum("{undecided: REPORT}");
+    }
+
+    private static void putWithoutQuorum(String checks) {
+        Scenario scenario = Scenario.fromYaml("{protocol: raft, nodes: 3, checks: " + checks + "}");
+        try (TestCluster cluster = TestCluster.start(scenario, 1)) {
+            cluster.awaitLeader();
+            cluster.messages().drop();
+            assertThat(cluster.putAsync("x", "1").succeedsWithin(ofSeconds(1))).isFalse();
+        }
     }
 
     @Test
