@@ -75,7 +75,7 @@ class HelpTopicsTest {
         "raft,(protocol),heartbeatInterval",
         "undecided,checks.undecided,exits with 4",
         "progress,Clients are served while a quorum,99 % of the requests",
-        "client-starved,(rule of progress and liveness),succeeds within the limit",
+        "client-starved,(rule of progress and liveness),for longer than the limit",
         "nodes,The number of replicas,default: 5 per group",
         "network.loss,probability,type: number",
         "faults[0].stop.timeout,faults.stop.timeout,default: 30s",

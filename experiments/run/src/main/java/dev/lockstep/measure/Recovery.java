@@ -12,7 +12,6 @@ import dev.lockstep.measure.waits.ClientWaits;
 import dev.lockstep.measure.waits.Excuses;
 import dev.lockstep.measure.waits.Overdue;
 import dev.lockstep.measure.waits.TimeLimit;
-import dev.lockstep.measure.waits.Wait;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ClientEvent;
@@ -52,6 +51,9 @@ public final class Recovery implements Invariant {
         /** For a deadline that the scenario sets. */
         public static final Allowance NONE = new Allowance(TimeLimit.SET, Backlog.Order.NONE, Duration.ZERO);
     }
+
+    /** An operation that has been pending for less than this at the end is merely in flight. */
+    private static final long MIN_STALL_NANOS = 1_000_000_000;
 
     private final Allowance allowance;
     private final Backlog backlog;
@@ -183,7 +185,7 @@ public final class Recovery implements Invariant {
                     new Undecided(NAME, about, waits.pending(), "a backlog was still draining when the run ended"));
         } else if (due != null
                 && endNanos - due.startNanos
-                        > Math.max(Wait.MIN_STALL_NANOS, Math.min(boundNanos, endNanos - healedNanos) / 2)
+                        > Math.max(MIN_STALL_NANOS, Math.min(boundNanos, endNanos - healedNanos) / 2)
                 && succeeded > 0) {
             String since = DurationText.formatNanos(due.startNanos);
             return List.of(new Undecided(
@@ -205,8 +207,8 @@ public final class Recovery implements Invariant {
     private boolean isIdle() {
         return !waits.all.isFailing()
                 && waits.operations()
-                        .allMatch(operation ->
-                                operation.startNanos >= Math.max(healedNanos, endNanos - Wait.MIN_STALL_NANOS));
+                        .allMatch(
+                                operation -> operation.startNanos >= Math.max(healedNanos, endNanos - MIN_STALL_NANOS));
     }
 
     private void check(long timeNanos) {

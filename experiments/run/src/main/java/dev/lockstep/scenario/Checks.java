@@ -25,10 +25,8 @@ import org.jspecify.annotations.Nullable;
  * retransmission, which takes about as long as the outage lasted.
  *
  * @param invariants whether the protocol's safety properties are checked after each event
- * @param watchdog the longest allowed time without any progress while a quorum is available; null disables the
- *     {@code progress} check. That check also limits how long each client may go unserved. The limit derives from the
- *     protocol's timeouts, or is this value if it is set and longer. With {@code auto}, a stall may last 2 minutes,
- *     or twice the longest timeout
+ * @param watchdog the longest time for which a client may go unserved while nothing disturbs the cluster; null disables the
+ *     {@code progress} check. With {@code auto}, it is about ten times the protocol's longest timeout, and at least 5 s
  * @param recovery the time within which an operation must succeed if it is invoked after the last fault has healed;
  *     null for no limit. The check is undecided if a fault never heals, or if more replicas are Byzantine than the
  *     protocol tolerates

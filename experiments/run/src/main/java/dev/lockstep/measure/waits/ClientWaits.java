@@ -22,24 +22,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClientWaits {
 
-    /** A success within this time shows that the group is not draining a backlog. */
-    static final long PROMPT_NANOS = ProgressLimits.MIN_LIMIT.toNanos() / 4;
-
-    /** A group that promptly serves this fraction of the other operations is not overloaded. */
-    private static final double MOSTLY = 0.9;
-
     private static final int ROWS_PER_CLIENT = OperationKind.values().length + 1;
 
     public final Wait all = new Wait(NO_CLIENT, null);
-    public final Wait reads = new Wait(NO_CLIENT, OperationKind.GET);
-    public final Wait writes = new Wait(NO_CLIENT, OperationKind.PUT);
 
     /** The rows of the clients, in the order of their first use. */
     final List<Wait> ofClients = new ArrayList<>();
 
     private final int firstClient;
     private final @Nullable Wait[] rows;
-    private final boolean separatesWrites;
     private final Set<OperationKind> ignored;
     private final BitSet byzantine = new BitSet();
     private final OperationTable<AwaitedOperation> byId = new OperationTable<>();
@@ -48,27 +39,20 @@ public final class ClientWaits {
     private @Nullable AwaitedOperation newest;
     private @Nullable AwaitedOperation due;
     private long pending;
-    private long invoked;
-    private long servedPromptly;
-    private boolean hasRejectedReads;
-    private long owedNanos;
-    private int implausibleLosses;
 
     /** Creates a table without rows for single clients. */
     public ClientWaits() {
-        this(0, 0, false, Set.of());
+        this(0, 0, Set.of());
     }
 
     /**
-     * Creates a table with rows for each client.
+     * Creates a table with rows for each client, in which all reads count as gets, and all writes as puts.
      *
-     * @param separatesWrites whether each kind of write has its own row. Otherwise all reads count as gets, and all writes as puts
      * @param ignored the kinds that those rows omit
      */
-    ClientWaits(int firstClient, int clients, boolean separatesWrites, Set<OperationKind> ignored) {
+    ClientWaits(int firstClient, int clients, Set<OperationKind> ignored) {
         this.firstClient = firstClient;
         this.rows = new Wait[clients * ROWS_PER_CLIENT];
-        this.separatesWrites = separatesWrites;
         this.ignored = ignored;
     }
 
@@ -100,53 +84,22 @@ public final class ClientWaits {
 
     private void invoke(long timeNanos, int client, AwaitedOperation operation) {
         link(client, operation);
-        all.invoke(timeNanos, 0);
-        (operation.isReadOnly ? reads : writes).invoke(timeNanos, 0);
         OperationKind kind = kindOf(operation);
         if (hasRowsFor(kind)) {
-            invoke(timeNanos, of(client, null));
-            if (kind != null) {
-                invoke(timeNanos, of(client, kind));
-            }
+            of(client, null).invoke(timeNanos);
+            of(client, kind).invoke(timeNanos);
         }
-        invoked++;
-    }
-
-    private void invoke(long timeNanos, Wait wait) {
-        if (wait.invoked == 0) {
-            wait.groupInvoked = invoked;
-            wait.groupServed = servedPromptly;
-        }
-        wait.invoke(timeNanos, timeNanos >= owedNanos ? implausibleLosses : 0);
     }
 
     private void complete(long timeNanos, AwaitedOperation operation, ProtocolEvent completion) {
         boolean isSuccess = completion instanceof ClientEvent.Succeeded;
-        complete(timeNanos, operation, isSuccess, all);
-        complete(timeNanos, operation, isSuccess, operation.isReadOnly ? reads : writes);
+        all.complete(timeNanos, operation, isSuccess);
         OperationKind kind = kindOf(operation);
-        boolean hasRows = hasRowsFor(kind);
-        if (hasRows) {
-            complete(timeNanos, operation, isSuccess, of(operation.client, null));
-            if (kind != null) {
-                complete(timeNanos, operation, isSuccess, of(operation.client, kind));
-            }
+        if (hasRowsFor(kind)) {
+            of(operation.client, null).complete(timeNanos, operation, isSuccess);
+            of(operation.client, kind).complete(timeNanos, operation, isSuccess);
         }
         unlink(operation);
-        if (isSuccess && pending > 0) {
-            all.sinceNanos = timeNanos;
-        }
-        // rejecting an ignored kind is the correct response
-        servedPromptly += (isSuccess || !hasRows) && timeNanos - operation.startNanos <= PROMPT_NANOS ? 1 : 0;
-        hasRejectedReads |= operation.isReadOnly && completion instanceof ClientEvent.Failed;
-    }
-
-    private void complete(long timeNanos, AwaitedOperation operation, boolean isSuccess, Wait wait) {
-        if (isSuccess) {
-            wait.succeed(timeNanos);
-        } else {
-            wait.fail(timeNanos, operation, implausibleLosses);
-        }
     }
 
     /** A crash ends the operations of a client without a completion, and nothing is owed to a Byzantine client. */
@@ -191,13 +144,12 @@ public final class ClientWaits {
         pending--;
     }
 
-    @Nullable
     OperationKind kindOf(AwaitedOperation operation) {
-        return separatesWrites ? operation.kind() : operation.isReadOnly ? OperationKind.GET : OperationKind.PUT;
+        return operation.isReadOnly ? OperationKind.GET : OperationKind.PUT;
     }
 
-    boolean hasRowsFor(@Nullable OperationKind kind) {
-        return rows.length > 0 && (kind == null || !ignored.contains(kind));
+    boolean hasRowsFor(OperationKind kind) {
+        return rows.length > 0 && !ignored.contains(kind);
     }
 
     /** Returns the row of a client for one kind, or for all kinds. */
@@ -208,18 +160,6 @@ public final class ClientWaits {
             ofClients.add(rows[row]);
         }
         return Objects.requireNonNull(rows[row]);
-    }
-
-    /** Sets the time from which progress is owed, and the number of lost operations that bad luck then cannot explain. */
-    void owe(long fromNanos, int losses) {
-        owedNanos = fromNanos;
-        implausibleLosses = losses;
-    }
-
-    /** Returns whether the group has promptly served most other operations during a client's wait. */
-    boolean wereOthersServed(Wait wait) {
-        long others = invoked - wait.groupInvoked - wait.invoked;
-        return others > 0 && servedPromptly - wait.groupServed >= MOSTLY * others;
     }
 
     /** Returns the pending operations, oldest first. */
@@ -235,17 +175,6 @@ public final class ClientWaits {
         return due;
     }
 
-    /** Skips and returns the next pending operation, if it was invoked before a given time. */
-    @Nullable
-    AwaitedOperation skipIfBefore(long timeNanos) {
-        AwaitedOperation next = due;
-        if (next == null || next.startNanos >= timeNanos) {
-            return null;
-        }
-        due = next.newer;
-        return next;
-    }
-
     /** Makes the skipped operations due again. */
     void rewind() {
         due = oldest;
@@ -253,20 +182,6 @@ public final class ClientWaits {
 
     public long pending() {
         return pending;
-    }
-
-    public long invoked() {
-        return invoked;
-    }
-
-    /** Returns the last time at which a client was waiting for a response, ignoring those that succeeded. */
-    public long wantedUntil(long nowNanos) {
-        return pending > 0 ? nowNanos : Math.max(0, all.lastFailureNanos);
-    }
-
-    /** Returns false if reads were only ever rejected, as by a protocol that serves none. */
-    public boolean servesReads() {
-        return reads.succeeded() > 0 || !hasRejectedReads;
     }
 
     public boolean isByzantine(int node) {

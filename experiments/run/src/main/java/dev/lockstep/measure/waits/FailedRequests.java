@@ -16,7 +16,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The {@code requests-fail} rule of {@code progress}: at least ten undisturbed requests failed, and they are over 1 % plus the
- * network's loss. Under loss, timeouts do not count. Requests are counted by the second, so a long run needs little memory.
+ * network's loss. Under loss, timeouts do not count.
+ *
+ * <p>Requests are counted by the second, so a long run needs little memory.
  */
 final class FailedRequests {
 

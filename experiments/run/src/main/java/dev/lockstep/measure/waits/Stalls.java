@@ -49,10 +49,7 @@ public final class Stalls implements Invariant {
         this.stalled = stalled;
         faults = LastingFaults.inEffect(group, idInRun);
         waits = new ClientWaits(
-                group.replicas(),
-                group.clients(),
-                false,
-                guarantees.servesReads() ? Set.of() : Set.of(OperationKind.GET));
+                group.replicas(), group.clients(), guarantees.servesReads() ? Set.of() : Set.of(OperationKind.GET));
     }
 
     @Override

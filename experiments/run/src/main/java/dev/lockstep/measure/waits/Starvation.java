@@ -15,8 +15,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@code client-starved} rule of {@code progress}: a client has no success for one kind of request for longer than the limit, plus
- * twice the time for which it was disturbed. Twice, because a protocol that backs off may stay idle for as long as it was disturbed.
+ * The {@code client-starved} rule of {@code progress} and {@code liveness}: a client has no success for one kind of request for longer
+ * than the limit.
+ *
+ * <p>For {@code progress}, twice the time for which the client was disturbed is added. Twice, because a protocol that backs off may stay idle for as long as it was disturbed.
  * With a limit of 21 s, an outage from 10 s to 40 s must be over by 91 s.
  */
 final class Starvation {
