@@ -56,7 +56,7 @@ class ParameterTest {
                 "options.replication.maxBatchEntry=1..4"
                         + "|options.replication.maxBatchEntry=1 is unknown, did you mean maxBatchEntries?",
                 "optoins.f=1..4|is unknown, did you mean options?",
-                "nodes.count=1..4|descends into nodes=5, which has no fields",
+                "nodes.count=1..4|nodes={\"count\":1} must be an integer",
                 "nodes=9..3|must be in ascending order: write nodes=3..9",
                 "nodes=3..3|must have at least two values: write --set nodes=3",
                 "options.batching=a..b|--over options.batching=a..b must be a range of integers",
