@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 import dev.lockstep.metric.MetricValues;
 import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.scenario.CheckStatus;
-import dev.lockstep.scenario.RunPlan;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
@@ -115,7 +114,7 @@ class TextbookRestartsTest {
             Scenario scenario = Scenario.fromYaml("{protocol: rumor, nodes: 1000, duration: 5s, %s, %s: %s}"
                     .formatted(network, field, "{every: {pareto: {scale: 1s, shape: 1.1}}, lasts: 1ms}"));
             double faults = (double) LongStream.rangeClosed(1, 8)
-                    .map(seed -> RunPlan.of(scenario, seed).faults().size())
+                    .map(seed -> scenario.resolve(seed).faults().size())
                     .sum();
 
             assertThat(faults).isCloseTo(8 * 1000 * 5 / 11.0, withinPercentage(10));

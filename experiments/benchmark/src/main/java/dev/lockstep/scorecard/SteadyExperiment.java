@@ -93,7 +93,7 @@ final class SteadyExperiment {
 
     private static void measureStalenessAtOwnRate(ScorecardPlan plan, Trial trial, Scenario steady) {
         OpenLoop load = ((OpenLoop) steady.workload()).withRate(Rate.steady(plan.ownRate(trial.contender)));
-        Scenario scenario = steady.frozen().toBuilder()
+        Scenario scenario = steady.edit()
                 .name(trial.contender.name() + "-staleness")
                 .workload(load)
                 .build();
@@ -142,7 +142,7 @@ final class SteadyExperiment {
     private static Scenario loaded(Scenario cluster, ScorecardPlan plan, Duration length) {
         Schedule schedule = plan.schedule();
         Duration stop = schedule.loadStart().plus(length);
-        return cluster.frozen().toBuilder()
+        return cluster.edit()
                 .workload(plan.load().startingAt(schedule.loadStart()).until(stop))
                 .duration(stop.plus(schedule.deadline()))
                 .build();

@@ -85,7 +85,7 @@ public final class TestCluster implements KeyValueClient, AutoCloseable {
         progress = new ConsoleProgress(scenario.protocol() + " cluster, seed " + seed);
         requests = new Requests(scenario);
         roles = new ClusterRoles(scenario);
-        run = new SteppedRun(scenario, seed, List.of(requests, roles, events, recording.observer()));
+        run = new SteppedRun(scenario.resolve(seed), List.of(requests, roles, events, recording.observer()));
         simulation = run.run().simulation();
         simulation.hooks().intercept(this::intercept);
         recording.attach(run.run());

@@ -27,7 +27,7 @@ public record Prediction(RunResult result, @Nullable Long allocatedBytes) {
     public static Prediction of(
             Scenario scenario, long seed, Duration warmUp, ProgressListener progress, BooleanSupplier isStopped) {
         ThreadUse before = ThreadUse.of(Thread.currentThread());
-        Run run = new Run(new SimulatedRun(scenario, seed, List.of(), warmUp));
+        Run run = new Run(new SimulatedRun(scenario.resolve(seed), List.of(), warmUp));
         RunResult result = run.execute(ProgressListener.both(progress, run.stoppingWhen(isStopped)));
         ThreadUse used = ThreadUse.of(Thread.currentThread()).since(before);
         return new Prediction(result, used.allocatedBytes());

@@ -78,7 +78,8 @@ public final class RealRun {
     /** Sets up a run with other instruments than the default of one resource sample per second. */
     @Internal
     public RealRun(Scenario scenario, long seed, Machinery machinery, Duration warmUp, Instruments instruments) {
-        engine = TimeOverflow.guard(scenario, () -> new RealTimeRun(scenario, seed, machinery, warmUp, instruments));
+        engine = TimeOverflow.guard(
+                scenario, () -> new RealTimeRun(scenario.resolve(seed), machinery, warmUp, instruments));
     }
 
     private RealRun(RealTimeRun engine) {
@@ -110,7 +111,7 @@ public final class RealRun {
      */
     public static RealRun onProcesses(
             Scenario scenario, long seed, Processes processes, Duration warmUp, boolean probesHeap) {
-        return new RealRun(new RealTimeRun(scenario, seed, processes, warmUp, probesHeap));
+        return new RealRun(new RealTimeRun(scenario.resolve(seed), processes, warmUp, probesHeap));
     }
 
     /**

@@ -44,7 +44,7 @@ public final class Runner {
      */
     @Internal
     public static boolean dependsOnJdk(Scenario scenario) {
-        SimulatedRun run = new SimulatedRun(scenario, 0, List.of(), Duration.ZERO);
+        SimulatedRun run = new SimulatedRun(scenario.resolve(0), List.of(), Duration.ZERO);
         try (Simulation simulation = run.simulation()) {
             while (simulation.node(0) == null && simulation.nowNanos() == 0 && run.watched(simulation::step)) {
                 // actions at time zero may precede the boot
@@ -72,7 +72,8 @@ public final class Runner {
     @Internal
     public static boolean usesSockets(Scenario scenario) {
         try {
-            return dependsOnJdk(scenario) && opensSocket(new SimulatedRun(scenario, 0, List.of(), Duration.ZERO));
+            return dependsOnJdk(scenario)
+                    && opensSocket(new SimulatedRun(scenario.resolve(0), List.of(), Duration.ZERO));
         } catch (RuntimeException reportedByTheRunsThemselves) {
             return false;
         }
@@ -94,7 +95,7 @@ public final class Runner {
      * observers executes on one thread.
      */
     public static Run prepare(Scenario scenario, long seed, List<Observer> observers) {
-        return new Run(new SimulatedRun(scenario, seed, observers, Duration.ZERO));
+        return new Run(new SimulatedRun(scenario.resolve(seed), observers, Duration.ZERO));
     }
 
     /**
@@ -104,6 +105,6 @@ public final class Runner {
      * @param decorator receives each node when it is created, and returns the node to use instead
      */
     public static Run prepare(Scenario scenario, long seed, List<Observer> observers, UnaryOperator<Node> decorator) {
-        return new Run(new SimulatedRun(scenario, seed, observers, decorator));
+        return new Run(new SimulatedRun(scenario.resolve(seed), observers, decorator));
     }
 }

@@ -13,7 +13,6 @@ import dev.lockstep.host.Observer;
 import dev.lockstep.scenario.FaultWindow;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
-import dev.lockstep.scenario.RunPlan;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
@@ -201,8 +200,8 @@ class MachineFaultsTest {
         Scenario random = Scenario.fromYaml(CLUSTER + "randomFaults: {healAt: 5s}");
         Scenario paused = Scenario.fromYaml(CLUSTER + "pauses: {every: 2s, lasts: 10ms}");
 
-        assertThat(RunPlan.of(random, 1).faults().faults()).anyMatch(MachineTargets::occurIn);
-        assertThat(RunPlan.of(paused, 1).faults().faults()).isNotEmpty().allMatch(MachineTargets::occurIn);
+        assertThat(random.resolve(1).faults().faults()).anyMatch(MachineTargets::occurIn);
+        assertThat(paused.resolve(1).faults().faults()).isNotEmpty().allMatch(MachineTargets::occurIn);
         run(random);
     }
 

@@ -77,7 +77,7 @@ class ChurnTest {
     @Test
     void theNodesMayBeAList() {
         Scenario scenario = swim("nodes: 10, churn: {nodes: [1, 4..6, 5], every: 2s, lasts: 1s}");
-        List<Fault> crashes = RunPlan.of(scenario, 1).faults().faults();
+        List<Fault> crashes = scenario.resolve(1).faults().faults();
         Churn inJava = Churn.of(
                 "[1, 4..6]",
                 DurationDistribution.constant(Duration.ofSeconds(2)),
@@ -86,7 +86,10 @@ class ChurnTest {
         assertThat(crashes.stream().map(crash -> crash.targets().get(0).id()).distinct())
                 .containsExactlyInAnyOrder(1, 4, 5, 6);
         assertThat(Scenario.fromYaml(scenario.toYaml())).isEqualTo(scenario);
-        assertThat(RunPlan.of(scenario.toBuilder().churn(inJava).build(), 1)
+        assertThat(scenario.toBuilder()
+                        .churn(inJava)
+                        .build()
+                        .resolve(1)
                         .faults()
                         .faults())
                 .isEqualTo(crashes);
@@ -152,7 +155,7 @@ class ChurnTest {
                         .withDisk(DiskFate.LOSE_UNSYNCED)
                         .between(Duration.ofSeconds(2), Duration.ofSeconds(6)))
                 .build();
-        FaultPlan crashes = RunPlan.of(scenario, 1).faults();
+        FaultPlan crashes = scenario.resolve(1).faults();
         RunResult result = Runner.run(Scenario.fromYaml(scenario.toYaml()), 1);
 
         assertThat(result.faults())
@@ -193,7 +196,7 @@ class ChurnTest {
     }
 
     private static List<Fault> faults(String fields) {
-        return RunPlan.of(swim(fields), 1).faults().faults();
+        return swim(fields).resolve(1).faults().faults();
     }
 
     private static Scenario swim(String fields) {

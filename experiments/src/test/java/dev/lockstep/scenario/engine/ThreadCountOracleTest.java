@@ -115,7 +115,7 @@ class ThreadCountOracleTest {
     }
 
     private static JsonNode outcome(Scenario scenario, long seed, int threads, long longRunEvents) {
-        SimulatedRun engine = new SimulatedRun(scenario, seed, List.of(), Duration.ZERO);
+        SimulatedRun engine = new SimulatedRun(scenario.resolve(seed), List.of(), Duration.ZERO);
         engine.driver().longRunEvents(longRunEvents);
         Run run = new Run(engine).threads(threads);
         ObjectNode tree = (ObjectNode) LockstepMapper.json().toTree(run.execute(ProgressListener.NONE));

@@ -29,7 +29,7 @@ final class ObserverDelivery {
     ObserverDelivery(RunComponents components, RunChecks checks, List<Observer> ofCaller, boolean isPartitioned) {
         this.isPartitioned = isPartitioned;
         this.ofCaller = ofCaller;
-        protocolAllows = components.scenario().deployment().allowsDeferredObservers();
+        protocolAllows = components.deployment().allowsDeferredObservers();
         hasKnownFailures = components.scenario().checks().known() != null;
         readByFaults.addAll(components.roleObservers());
         ofProtocol.addAll(components.roleObservers());

@@ -67,7 +67,7 @@ final class PayloadPilot {
     }
 
     private Ending simulate(UnaryOperator<Node> decorator, Consumer<Simulation> driver) {
-        SimulatedRun run = new SimulatedRun(scenario, 1, List.of(), decorator);
+        SimulatedRun run = new SimulatedRun(scenario.resolve(1), List.of(), decorator);
         Simulation simulation = run.simulation();
         try (simulation) {
             return StaticsLock.execute(

@@ -17,7 +17,7 @@ record RepeatedRun(Supplier<Scenario> scenario, long seed) implements StreamedLi
 
     @Override
     public void run(Observer observer, BooleanSupplier isDone, Runnable poll) {
-        WiredSimulation wired = WiredSimulation.of(scenario.get(), seed, Duration.ZERO, List.of(observer));
+        WiredSimulation wired = WiredSimulation.of(scenario.get().resolve(seed), Duration.ZERO, List.of(observer));
         try (Simulation simulation = wired.simulation()) {
             // step one event at a time: the next callback may never return, and this simulation has no watchdog
             for (long events = 1; !isDone.getAsBoolean() && step(simulation); events++) {

@@ -17,6 +17,7 @@ import dev.lockstep.node.RunRejectedException;
 import dev.lockstep.protocol.AdministrativeAction;
 import dev.lockstep.protocol.Operation;
 import dev.lockstep.protocol.Roles;
+import dev.lockstep.scenario.Plan;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScheduledAction;
@@ -56,9 +57,9 @@ public final class SteppedRun {
     private boolean isDispatching;
 
     /** Creates the run. Its nodes boot in the first step. */
-    public SteppedRun(Scenario scenario, long seed, List<Observer> observers) {
-        this.components = new RunComponents(scenario, seed, Duration.ZERO, true);
-        this.nodes = new Node[scenario.cluster().size()];
+    public SteppedRun(Plan plan, List<Observer> observers) {
+        this.components = new RunComponents(plan, Duration.ZERO, true);
+        this.nodes = new Node[plan.cluster().size()];
         List<Observer> all = new ArrayList<>(observers);
         all.add(this::forgetCrashed);
         WiredSimulation wired = WiredSimulation.of(components, all, node -> node, this::trackingNode);

@@ -113,7 +113,7 @@ public final class RunLoad implements Observer {
      */
     private ResourceLoad loadOf(Simulation simulation) {
         Environment environment = new Environment(run.scenario());
-        Duration timeout = Collections.min(ProtocolTimeouts.of(run.scenario().deployment()));
+        Duration timeout = Collections.min(ProtocolTimeouts.of(run.plan().deployment()));
         long normalNanos = Math.min(
                 environment.hop().minus(environment.delay()).toNanos(),
                 Math.max(timeout.toNanos() / DELAYS_PER_TIMEOUT, Math.round(2 * environment.fixedWorkNanos())));

@@ -38,7 +38,7 @@ class DeferredObserversTest {
         return eager(
                 () -> {
                     attempts.incrementAndGet();
-                    return WiredSimulation.of(scenario, 1, Duration.ZERO, List.of());
+                    return WiredSimulation.of(scenario.resolve(1), Duration.ZERO, List.of());
                 },
                 2);
     }
@@ -74,7 +74,8 @@ class DeferredObserversTest {
         long[] maxBacklog = {0};
         Observer backlog =
                 (timeNanos, node, event) -> maxBacklog[0] = Math.max(maxBacklog[0], immediate.events - deferred.events);
-        Run run = eager(() -> WiredSimulation.of(burst, 1, Duration.ZERO, List.of(immediate, deferred, backlog)), 1);
+        Run run = eager(
+                () -> WiredSimulation.of(burst.resolve(1), Duration.ZERO, List.of(immediate, deferred, backlog)), 1);
 
         run.execute(ProgressListener.polling(() -> assertThat(deferred.events).isEqualTo(immediate.events)));
 

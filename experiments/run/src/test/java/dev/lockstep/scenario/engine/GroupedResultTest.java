@@ -121,7 +121,7 @@ class GroupedResultTest {
 
     private static JsonNode result(
             Scenario scenario, long eventsInOrder, int threads, Function<Run, ProgressListener> listener) {
-        SimulatedRun simulated = new SimulatedRun(scenario, 1, List.of(), Duration.ZERO);
+        SimulatedRun simulated = new SimulatedRun(scenario.resolve(1), List.of(), Duration.ZERO);
         simulated.driver().longRunEvents(eventsInOrder);
         Run run = new Run(simulated).threads(threads);
         RunResult result = run.execute(listener.apply(run));

@@ -31,7 +31,7 @@ class ObserverDeliveryTest {
             """;
 
     private static WiredSimulation wired(String yaml) {
-        return WiredSimulation.of(Scenario.fromYaml(yaml), 1, Duration.ZERO, List.of());
+        return WiredSimulation.of(Scenario.fromYaml(yaml).resolve(1), Duration.ZERO, List.of());
     }
 
     /** Returns the class names of the observers that receive each event as it happens. */
@@ -122,7 +122,7 @@ class ObserverDeliveryTest {
                         && wired.get().simulation().nowNanos() == timeNanos);
             }
         };
-        wired.set(WiredSimulation.of(scenario, 1, Duration.ZERO, List.of(observer)));
+        wired.set(WiredSimulation.of(scenario.resolve(1), Duration.ZERO, List.of(observer)));
         SimulatedRun run = new SimulatedRun(wired::get);
         run.threads(2);
         run.driver().longRunEvents(0);

@@ -58,8 +58,7 @@ class OnePassLinearizabilityTest {
     void aCorrectRunUnderFaultsNeedsNoFullChecker(String cluster) {
         String byzantine = cluster.contains("pbft") ? ", byzantine: {replicas: 1, faults: 2}" : "";
         SimulatedRun run = new SimulatedRun(
-                Scenario.fromYaml(LOAD + FAULTS.formatted(byzantine) + cluster),
-                1,
+                Scenario.fromYaml(LOAD + FAULTS.formatted(byzantine) + cluster).resolve(1),
                 List.of(new HistoryRecorder()),
                 Duration.ZERO);
 
@@ -81,7 +80,7 @@ class OnePassLinearizabilityTest {
         assertThat(expected.at("/violations/0/invariant").asText()).isEqualTo("linearizability");
         assertThat(expected.findValue(StaleReads.SHARE).asDouble()).isPositive();
 
-        SimulatedRun ahead = new SimulatedRun(STALE, 1, List.of(), Duration.ZERO);
+        SimulatedRun ahead = new SimulatedRun(STALE.resolve(1), List.of(), Duration.ZERO);
         ahead.threads(2);
         ahead.driver().longRunEvents(0);
         assertThat(json(ahead.execute(ProgressListener.NONE))).isEqualTo(expected);

@@ -111,7 +111,8 @@ class ParallelRunTest {
 
     /** A run that uses its threads from the first event on. */
     private static Run eager(Scenario scenario, long seed, int threads) {
-        return eager(new SimulatedRun(scenario, seed, List.of(), Duration.ZERO)).threads(threads);
+        return eager(new SimulatedRun(scenario.resolve(seed), List.of(), Duration.ZERO))
+                .threads(threads);
     }
 
     private static Run eager(SimulatedRun run) {
@@ -125,7 +126,7 @@ class ParallelRunTest {
     void checksGiveTheSameResultWithSharedAndWithSeparateTablesOfOperations(Kind kind) {
         Scenario scenario = Scenario.fromYaml(kind.yaml);
         Observer mayPublish = (timeNanos, node, event) -> {};
-        Run separate = new Run(new SimulatedRun(scenario, 1, List.of(mayPublish), Duration.ZERO));
+        Run separate = new Run(new SimulatedRun(scenario.resolve(1), List.of(mayPublish), Duration.ZERO));
 
         assertThat(outcome(eager(scenario, 1, 2))).isEqualTo(outcome(separate));
     }
@@ -279,7 +280,7 @@ class ParallelRunTest {
     void aFailureThatDoesNotRecurLeavesTheRunUndecided() {
         Iterator<Bug> attempts = List.of(Bug.REPLICA, Bug.NONE).iterator();
         Run run = eager(new SimulatedRun(
-                () -> WiredSimulation.of(faulty(attempts.next(), "groups: 3"), 1, Duration.ZERO, List.of())));
+                () -> WiredSimulation.of(faulty(attempts.next(), "groups: 3").resolve(1), Duration.ZERO, List.of())));
 
         assertThat(run.execute(ProgressListener.NONE).undecided())
                 .singleElement()
@@ -309,7 +310,8 @@ class ParallelRunTest {
                     }
                 }
             };
-            RunComponents assembly = new RunComponents(faulty(Bug.NONE, "groups: 3"), 1, Duration.ZERO);
+            RunComponents assembly =
+                    new RunComponents(faulty(Bug.NONE, "groups: 3").resolve(1), Duration.ZERO);
             built.add(WiredSimulation.of(assembly, List.of(observer), node -> node, (node, factory) -> factory));
             return built.get(0);
         });

@@ -181,7 +181,7 @@ class ProcessLifecycleTest {
                 .isInstanceOf(UnsupportedGuestException.class);
         assertThat(exited).hasValue(5);
 
-        SteppedRun stepped = new SteppedRun(scenario(Bug.UNSUPPORTED, CRASHES), 5, List.of());
+        SteppedRun stepped = new SteppedRun(scenario(Bug.UNSUPPORTED, CRASHES).resolve(5), List.of());
         assertThatThrownBy(() -> stepped.runUntil(() -> false, 500_000_000))
                 .isInstanceOf(UnsupportedGuestException.class);
         assertThatThrownBy(stepped::finish).isInstanceOf(UnsupportedGuestException.class);

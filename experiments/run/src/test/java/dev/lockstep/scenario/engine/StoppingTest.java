@@ -22,7 +22,7 @@ class StoppingTest {
     private static Run endless(String division, boolean runsAhead) {
         Scenario scenario = Scenario.fromYaml("{protocol: raft, nodes: 6, clients: 2, duration: 1000d, " + division
                 + ", workload: {openLoop: {rate: 500}}, checks: {linearizability: true}}");
-        SimulatedRun run = new SimulatedRun(scenario, 1, List.of(), Duration.ZERO);
+        SimulatedRun run = new SimulatedRun(scenario.resolve(1), List.of(), Duration.ZERO);
         if (runsAhead) {
             run.driver().longRunEvents(0);
         }

@@ -88,7 +88,7 @@ class ProtocolTypesTest {
         assertThatThrownBy(() -> Scenario.builder("raft").faults(faults).build())
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("did you mean Vote?");
-        assertThatThrownBy(() -> new SteppedRun(bind("protocol: raft"), 1, List.of())
+        assertThatThrownBy(() -> new SteppedRun(bind("protocol: raft").resolve(1), List.of())
                         .inject(faults.faults().get(0)))
                 .hasMessageContaining("did you mean Vote?");
     }

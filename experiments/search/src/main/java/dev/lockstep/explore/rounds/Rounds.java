@@ -55,7 +55,7 @@ public final class Rounds {
         this.sites = new SiteTracker(subject.replicas(), plan.faultsAtSites, draw);
         List<Observer> all = new ArrayList<>(observers);
         all.addAll(List.of(operations, sites));
-        this.stepped = new SteppedRun(idle, seed, all);
+        this.stepped = new SteppedRun(idle.resolve(seed), all);
         this.run = new LiveRun(stepped, idle, isCancelled);
 
         this.load = new ReactiveLoad(run, subject, operations, seed);

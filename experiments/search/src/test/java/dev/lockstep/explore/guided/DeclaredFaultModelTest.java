@@ -23,7 +23,6 @@ import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.scenario.FaultAssumptions;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
-import dev.lockstep.scenario.RunPlan;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
@@ -90,7 +89,7 @@ final class DeclaredFaultModelTest {
     }
 
     private static void assertInjectedFaultsObey(FaultAssumptions model, Scenario scenario, long seed) {
-        Duration end = RunPlan.of(scenario, seed).faults().faults().stream()
+        Duration end = scenario.resolve(seed).faults().faults().stream()
                 .map(Fault::at)
                 .reduce(Duration.ZERO, (one, other) -> one.compareTo(other) < 0 ? other : one);
         Run run = Runner.prepare(
@@ -134,7 +133,7 @@ final class DeclaredFaultModelTest {
 
         assertThat(LongStream.range(0, 10)
                         .filter(seed ->
-                                RunPlan.of(swarm.scenario(seed), seed).faults().size() > 3))
+                                swarm.scenario(seed).resolve(seed).faults().size() > 3))
                 .hasSizeGreaterThan(7);
         assertThat(new ShortRunGenerator(new ClusterGenerator(base, THREE), new KeyedDraw(0, "test", "run", 0))
                         .variants())
@@ -171,7 +170,7 @@ final class DeclaredFaultModelTest {
     void aListedFaultOutsideTheModelIsKeptWithANote() {
         Scenario scenario = listing("{faults: [pause]}", "[{kill: {node: 0, at: 1s}}]");
 
-        assertThat(RunPlan.of(scenario, 1).faults()).isEqualTo(scenario.faults());
+        assertThat(scenario.resolve(1).faults()).isEqualTo(scenario.faults());
         assertThat(scenario.notes()).anyMatch(note -> note.contains("lists 1 outside it: kill node 0"));
     }
 

@@ -7,6 +7,7 @@ import dev.lockstep.fault.FaultIntensity;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.AdministrativeAction;
+import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.scenario.faults.AllowedFaults;
 import dev.lockstep.scenario.syntax.SetExpansion;
@@ -16,18 +17,34 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The faults and administrative actions of one run. Each list has the items of the scenario first, followed by those that are
- * generated from the seed.
+ * What a host runs: a scenario {@linkplain Scenario#resolve resolved} for one seed. Nothing in it is still to be derived or generated.
+ *
+ * @param scenario the source of the values that do not depend on the seed, such as the models and the workload
+ * @param deployment the protocol, bound to its derived options and the locations of the nodes
+ * @param cluster the nodes, with their machines and the preloaded records
+ * @param faults those of the scenario with their nodes chosen, followed by the generated ones
+ * @param administration the actions of the scenario, followed by the generated ones
  */
 @Internal
-public record RunPlan(FaultPlan faults, List<ScheduledAction> administration) {
+public record Plan(
+        Scenario scenario,
+        long seed,
+        Deployment<?> deployment,
+        Cluster cluster,
+        FaultPlan faults,
+        List<ScheduledAction> administration) {
 
     private static final String DRAW_KEY = "administration.generator";
 
-    /** Generates the plan of the run with this seed. */
-    public static RunPlan of(Scenario scenario, long seed) {
+    static Plan of(Scenario scenario, long seed) {
         Deployment<?> deployment = scenario.deployment();
-        return new RunPlan(faults(scenario, deployment, seed), administration(scenario, deployment, seed));
+        return new Plan(
+                scenario,
+                seed,
+                deployment,
+                scenario.cluster().withInitialRecords(scenario.initialRecords()),
+                faults(scenario, deployment, seed),
+                administration(scenario, deployment, seed));
     }
 
     private static FaultPlan faults(Scenario scenario, Deployment<?> deployment, long seed) {
