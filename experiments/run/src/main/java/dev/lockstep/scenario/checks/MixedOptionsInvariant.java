@@ -6,6 +6,7 @@ import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.check.Undecided;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.scenario.Deployment;
+import dev.lockstep.scenario.Plan;
 import dev.lockstep.scenario.ReplicaSettings;
 import dev.lockstep.scenario.Scenario;
 import java.util.ArrayList;
@@ -39,8 +40,9 @@ final class MixedOptionsInvariant implements Invariant {
     }
 
     /** Returns the invariants of a scenario's protocol, covering the options of all replicas. */
-    static List<Invariant> of(Scenario scenario) {
-        Deployment<?> plain = scenario.deployment();
+    static List<Invariant> of(Plan plan) {
+        Scenario scenario = plan.scenario();
+        Deployment<?> plain = plan.deployment();
         if (!ReplicaSettings.differInOptions(scenario)) {
             return plain.invariants();
         }

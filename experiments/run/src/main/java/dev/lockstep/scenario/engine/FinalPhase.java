@@ -34,7 +34,7 @@ record FinalPhase(GroupIds ids, Faults faults, boolean isLinearizable, Duration 
                 GroupIds.of(scenario.groups(), scenario.cluster()),
                 faultsOf(scenario, healing),
                 scenario.checksLinearizability(),
-                scenario.deployment().finalPhase());
+                healing.plan().deployment().finalPhase());
     }
 
     private static Faults faultsOf(Scenario scenario, HealingTimes healing) {
@@ -50,7 +50,7 @@ record FinalPhase(GroupIds ids, Faults faults, boolean isLinearizable, Duration 
         } else if (healing.plan().faults().faults().isEmpty()) {
             return Faults.NONE;
         }
-        Duration recovery = Collections.max(ProtocolTimeouts.of(scenario.deployment()))
+        Duration recovery = Collections.max(ProtocolTimeouts.of(healing.plan().deployment()))
                 .multipliedBy(ExternalSystem.TIMEOUTS_TO_RECOVER);
         return healed.plus(recovery).compareTo(scenario.duration()) <= 0 ? Faults.SETTLED : Faults.HEALED;
     }

@@ -16,6 +16,7 @@ import dev.lockstep.measure.Watchdog;
 import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.Deployment;
+import dev.lockstep.scenario.Plan;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.scenario.checks.CheckLedger;
@@ -58,9 +59,9 @@ final class ExcessFaults {
     /** The effective faults that may end a clock fault early. */
     private final List<Fault> heals;
 
-    ExcessFaults(Scenario scenario, FaultOutcomes outcomes, AcknowledgedWrites writes) {
-        this.scenario = scenario;
-        this.deployment = scenario.deployment();
+    ExcessFaults(Plan plan, FaultOutcomes outcomes, AcknowledgedWrites writes) {
+        this.scenario = plan.scenario();
+        this.deployment = plan.deployment();
         this.groups = GroupIds.of(scenario.groups(), scenario.cluster());
         this.outcomes = outcomes.perReplica(groups.all());
         for (Fault fault : this.outcomes.effective().faults()) {
