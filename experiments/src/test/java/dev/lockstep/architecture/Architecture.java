@@ -10,17 +10,26 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noFields;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Sets;
+import com.google.common.graph.Traverser;
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaModifier;
+import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.CompositeArchRule;
+import com.tngtech.archunit.lang.ConditionEvents;
+import com.tngtech.archunit.lang.SimpleConditionEvent;
 import dev.lockstep.node.RecordClass;
 import dev.lockstep.threads.substitution.Replaces;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -216,6 +225,40 @@ final class Architecture {
                 // value(Metric) of a result forwards to Metrics, whose released methods take that result
                 .ignoreDependency(base + ".scenario.RunResult", base + ".metric.Metrics")
                 .ignoreDependency(base + ".scenario.RealResult", base + ".metric.Metrics");
+    }
+
+    /**
+     * Requires that the classes which a type needs, and which need it in turn, are all in its package. The rules for slices miss a cycle
+     * between a package and its children.
+     */
+    ArchRule noCycleOfPackagesThrough(String type) {
+        return classes()
+                .that()
+                .haveFullyQualifiedName(base + "." + type)
+                .should(new ArchCondition<>("be in no cycle with classes of another package") {
+                    @Override
+                    public void check(JavaClass start, ConditionEvents events) {
+                        Set<JavaClass> needed = reachable(
+                                start,
+                                from -> from.getDirectDependenciesFromSelf().stream()
+                                        .map(Dependency::getTargetClass));
+                        Set<JavaClass> needing = reachable(
+                                start,
+                                to -> to.getDirectDependenciesToSelf().stream().map(Dependency::getOriginClass));
+                        Sets.intersection(needed, needing).stream()
+                                .filter(other -> !other.getPackageName().equals(start.getPackageName()))
+                                .forEach(other -> events.add(SimpleConditionEvent.violated(
+                                        other, other.getName() + " is in a cycle with " + start.getName())));
+                    }
+                });
+    }
+
+    private Set<JavaClass> reachable(JavaClass start, Function<JavaClass, Stream<JavaClass>> next) {
+        return ImmutableSet.copyOf(Traverser.<JavaClass>forGraph(type -> next.apply(type)
+                        .map(JavaClass::getBaseComponentType)
+                        .filter(other -> other.getName().startsWith(base + "."))
+                        .toList())
+                .breadthFirst(start));
     }
 
     /** The model of a scenario knows nothing of its execution. Only these facades in its package do. */

@@ -168,6 +168,18 @@ class ArchitectureTest {
     }
 
     @Test
+    void noCycleOfPackagesGoesThroughAScenarioOrItsPlan() {
+        ours.noCycleOfPackagesThrough("scenario.Scenario").check(ourClasses);
+        ours.noCycleOfPackagesThrough("scenario.Plan").check(ourClasses);
+    }
+
+    @Test
+    void aCycleThroughAClassIsFound() {
+        assertThat(failures(planted.noCycleOfPackagesThrough("kernel.Clock")))
+                .anyMatch(line -> line.contains("ClockedContract"));
+    }
+
+    @Test
     void theClassesOfAllModulesAreSeen() {
         assertThat(ourClasses.stream().map(JavaClass::getPackageName).distinct())
                 .contains("dev.lockstep.kernel", "dev.lockstep.network", "dev.lockstep.raft", "dev.lockstep.cli");
