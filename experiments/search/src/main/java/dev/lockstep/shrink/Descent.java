@@ -39,7 +39,7 @@ final class Descent {
     private static final int FEW_OPERATIONS = 6;
 
     /** With at most this many steps, trying every block is cheap. */
-    private static final int FEW_STEPS = 8;
+    static final int FEW_STEPS = 8;
 
     /** A failure that needs no more rounds than this is found by cutting all earlier ones at once. */
     private static final int LAST_ROUNDS = 6;
@@ -161,7 +161,7 @@ final class Descent {
         return new Candidate(0, simpler, capsule.seed());
     }
 
-    /** Removes most steps of a long plan with few and short runs: whole kinds first, then from the last step backwards. */
+    /** Removes most steps of a long plan with few and short runs: {@link LargeCuts} first, then from the last step backwards. */
     void thinOut(CandidateRunner runner) {
         if (Steps.count(scenario) <= FEW_STEPS) {
             return;
@@ -169,12 +169,14 @@ final class Descent {
         exhaust(ScenarioSimplifier.withinFaultModel(this::truncateAfterViolation), runner);
         exhaust(ScenarioSimplifier.withinFaultModel(Descent::withDefaultChecks), runner);
         cutRounds(runner);
+        LargeCuts cuts = new LargeCuts(this, runner);
         int before;
         do {
             before = Steps.count(scenario);
+            cuts.applyWhileCheap();
             exhaust(ScenarioSimplifier.withinFaultModel(Steps::withoutKinds), runner, horizonNanos());
             removeBackwards(runner);
-        } while (Steps.count(scenario) < before && Steps.count(scenario) > FEW_STEPS);
+        } while (Steps.count(scenario) > FEW_STEPS && (cuts.applyWithManySeeds() || Steps.count(scenario) < before));
     }
 
     /**
@@ -267,7 +269,7 @@ final class Descent {
         }
     }
 
-    private boolean remove(Stream<Scenario> smaller, CandidateRunner runner) {
+    boolean remove(Stream<Scenario> smaller, CandidateRunner runner) {
         return acceptFirst(smaller.map(this::candidate), runner, horizonNanos());
     }
 
@@ -331,7 +333,7 @@ final class Descent {
         return false;
     }
 
-    private Duration violatedAt() {
+    Duration violatedAt() {
         Violation violation = capsule.violation();
         return Duration.ofNanos(Objects.requireNonNullElse(violation.facts().occurredNanos(), violation.timeNanos()));
     }
@@ -343,7 +345,7 @@ final class Descent {
         } while (removeWithOtherSeed(runner));
     }
 
-    private boolean acceptFirst(Stream<Candidate> candidates, CandidateRunner runner, long horizonNanos) {
+    boolean acceptFirst(Stream<Candidate> candidates, CandidateRunner runner, long horizonNanos) {
         Predicate<Scenario> isAdmitted = ScenarioSimplifier.noHarsherThan(scenario);
         Reproduction reproduction = runner.first(
                 Iterators.filter(candidates.iterator(), candidate -> isAdmitted.test(candidate.scenario())),

@@ -83,6 +83,21 @@ final class Steps {
         return byKind(inOrder(scenario), Step::kind).map(removed -> without(removed, scenario));
     }
 
+    /** Returns the scenario without the steps that are over before a time. */
+    static Scenario since(Duration time, Scenario scenario) {
+        return without(filter(inOrder(scenario), step -> step.isOverBefore(time)), scenario);
+    }
+
+    /** Returns the scenario without the faults that last at least from the first quarter of the time until {@code end} to the last. */
+    static Scenario withoutBackground(Duration end, Scenario scenario) {
+        return without(
+                filter(
+                        inOrder(scenario),
+                        step -> step.at().compareTo(end.dividedBy(4)) <= 0
+                                && !step.isOverBefore(end.multipliedBy(3).dividedBy(4))),
+                scenario);
+    }
+
     /** Returns scenarios with only this fault, at the given time: as it is, then on each other node of its target's kind. */
     static Stream<Scenario> alone(Fault fault, Duration at, Scenario scenario) {
         Stream<Fault> others = fault.targets().stream()
@@ -213,6 +228,13 @@ final class Steps {
 
     /** A fault, an administrative action or a decision, with its start time. */
     private record Step(Duration at, Object what) {
+        boolean isOverBefore(Duration time) {
+            if (!(what instanceof Fault fault) || FaultType.of(fault).end() == FaultType.End.INSTANT) {
+                return at.compareTo(time) < 0;
+            }
+            return fault.window() != null && at.plus(fault.window()).compareTo(time) < 0;
+        }
+
         Class<?> kind() {
             return what instanceof ScheduledAction scheduled
                     ? scheduled.action().getClass()
