@@ -15,7 +15,6 @@ import dev.lockstep.shrink.Shrunk;
 import dev.lockstep.store.Capsule;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,8 +22,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Looks for mutants in one way, until one is found or the budget is spent. */
 final class Hunt {
-
-    private static final Duration LONGEST_SHRINKING = Duration.ofMinutes(1);
 
     private final Strategy strategy;
     private final List<JsonNode> habitats;
@@ -99,7 +96,7 @@ final class Hunt {
             return new Outcome(seeds, cpuSeconds, broken, -1, null);
         }
         Scenario resolved = failure.resolvedScenario();
-        Shrunk shrunk = new Shrinker(new ShrinkLimits(budget.shrinkingRuns, LONGEST_SHRINKING, 1))
+        Shrunk shrunk = new Shrinker(new ShrinkLimits(budget.shrinkingRuns, ShrinkLimits.DEFAULT_EVENTS, 1))
                 .shrink(resolved, failure.seed(), broken, ShrinkListener.NONE);
         return new Outcome(
                 seeds,

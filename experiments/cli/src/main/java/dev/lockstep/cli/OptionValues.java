@@ -58,7 +58,7 @@ public final class OptionValues {
         return number;
     }
 
-    public static void requirePositive(String option, int value) {
+    public static void requirePositive(String option, long value) {
         if (value < 1) {
             throw new InvalidInputException(option + " " + value + " must be at least 1");
         }

@@ -3,6 +3,7 @@ package dev.lockstep.cli;
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
 import com.google.common.math.IntMath;
+import com.google.common.math.LongMath;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.node.Internal;
@@ -30,6 +31,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
+import org.jspecify.annotations.Nullable;
 
 /** Shrinks a failure on the command line: shows progress, saves the minimal counterexample and reports it. */
 @Internal
@@ -40,10 +42,13 @@ public final class ShrinkSession {
 
     private final CommandSession session;
     private final ShrinkLimits limits;
+    private final @Nullable Duration budget;
     private final boolean json;
     private Verdict ofReplay = Judge.ofFix(null);
 
-    public ShrinkSession(CommandSession session, ShrinkLimits limits, boolean json) {
+    /** Creates a session that stops after the wall-clock budget, if there is one. */
+    public ShrinkSession(CommandSession session, ShrinkLimits limits, @Nullable Duration budget, boolean json) {
+        this.budget = budget;
         this.session = session;
         this.limits = limits;
         this.json = json;
@@ -59,7 +64,7 @@ public final class ShrinkSession {
     /** Implements {@code --shrink}: prints text after the command's own result and writes next to the capsule. */
     public static void afterFailure(CommandSession session, Path capsule) {
         session.messages().println();
-        new ShrinkSession(session, ShrinkLimits.defaults(), false)
+        new ShrinkSession(session, ShrinkLimits.defaults(), null, false)
                 .shrink(capsule, Capsule.read(capsule), Objects.requireNonNullElse(capsule.getParent(), Path.of("")));
     }
 
@@ -70,9 +75,7 @@ public final class ShrinkSession {
     public int shrink(Path file, Capsule capsule, Path folder) {
         session.status("seed " + capsule.seed() + "   scenario "
                 + capsule.resolvedScenario().name());
-        Shrinker shrinker = new Shrinker(limits)
-                .boundingFirstRun(
-                        session.command().commandLine().getParseResult().hasMatchedOption("--budget"));
+        Shrinker shrinker = new Shrinker(limits).stoppingAfter(budget);
         session.onInterrupt(shrinker::stop);
         try {
             long startNanos = System.nanoTime();
@@ -104,7 +107,8 @@ public final class ShrinkSession {
                 throw e;
             }
             throw new InvalidInputException(
-                    "--budget " + DurationText.format(limits.longest()) + " ended before the failure was reproduced",
+                    "--budget " + DurationText.format(Objects.requireNonNull(budget))
+                            + " ended before the failure was reproduced",
                     e);
         }
     }
@@ -160,7 +164,10 @@ public final class ShrinkSession {
         if (session.isInterrupted()) {
             return "interrupted";
         }
-        return shrunk.runs() >= limits.mostRuns() ? "run limit reached" : "time limit reached";
+        if (shrunk.runs() >= limits.mostRuns()) {
+            return "run limit reached";
+        }
+        return shrunk.events() >= limits.mostEvents() ? "event limit reached" : "time limit reached";
     }
 
     private void printFiles(Shrunk shrunk, ShrunkFiles files) {
@@ -180,13 +187,14 @@ public final class ShrinkSession {
     private String continuation(Shrunk shrunk, Path capsule) {
         boolean isOutOfRuns = shrunk.runs() >= limits.mostRuns();
         int runs = IntMath.saturatedMultiply(limits.mostRuns(), isOutOfRuns ? 2 : 1);
-        Duration time = limits.longest().multipliedBy(isOutOfRuns || session.isInterrupted() ? 1 : 2);
+        boolean isOutOfEvents = shrunk.events() >= limits.mostEvents();
+        long events = LongMath.saturatedMultiply(limits.mostEvents(), isOutOfEvents ? 2 : 1);
         Arguments command = Arguments.of("shrink", capsule);
-        if (runs > ShrinkLimits.defaults().mostRuns()) {
+        if (runs > ShrinkLimits.DEFAULT_RUNS) {
             command = command.with("--runs", runs);
         }
-        if (time.compareTo(ShrinkLimits.defaults().longest()) > 0) {
-            command = command.with("--budget", DurationText.format(time));
+        if (events > ShrinkLimits.DEFAULT_EVENTS) {
+            command = command.with("--events", events);
         }
         return CommandLines.withProtocols(command);
     }
@@ -198,6 +206,7 @@ public final class ShrinkSession {
         object.put("stepsBefore", shrunk.stepsBefore());
         object.put("steps", shrunk.steps());
         object.put("runs", shrunk.runs());
+        object.put("events", shrunk.events());
         object.put("wallSeconds", seconds);
         object.put("isCutShort", shrunk.isCutShort());
         if (shrunk.isCutShort()) {

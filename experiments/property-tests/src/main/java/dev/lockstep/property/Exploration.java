@@ -45,11 +45,8 @@ public final class Exploration {
 
     private static final int DEFAULT_RUNS = 100;
 
-    /** Shrinking may repeat the events of the failed run until it has spent this many, within the limits on its runs. */
-    private static final long SHRINKING_EVENTS = 20_000_000;
-
-    private static final int MIN_SHRINKING_RUNS = 100;
-    private static final int MAX_SHRINKING_RUNS = 1_000;
+    /** Failures of whole servers get more runs than in other searches, because a test reports only one. */
+    private static final int MAX_EXPENSIVE_SHRINKING_RUNS = 100;
 
     /** A run of whole servers takes up to seconds, so after this many, shrinking continues only to remove faults. */
     private static final int EXPENSIVE_SHRINKING_RUNS = 16;
@@ -60,7 +57,7 @@ public final class Exploration {
     private int runs = DEFAULT_RUNS;
     private long firstSeed = 1;
     private @Nullable Integer jobs;
-    private Duration shrinkingTime = ShrinkLimits.defaults().longest();
+    private @Nullable Duration shrinkingTime;
     private Path directory = Capsule.defaultDirectory();
 
     private Exploration(GivenSystem system) {
@@ -99,7 +96,10 @@ public final class Exploration {
         return this;
     }
 
-    /** Limits the wall-clock time for shrinking, by default two minutes. The simplest failing run until then is reported. */
+    /**
+     * Stops shrinking after a wall-clock time, and reports the simplest failing run until then. By default, only its runs and events
+     * are limited, so that every machine reports the same run.
+     */
     public Exploration shrinkFor(Duration limit) {
         Quantities.requirePositive("shrinkFor", limit);
         shrinkingTime = limit;
@@ -204,7 +204,8 @@ public final class Exploration {
     private void announce(Capsule capsule, String found) {
         List<String> lines =
                 new ArrayList<>(List.of(Abridge.oneLine(capsule.violation().text())));
-        lines.add(found + "; shrinking it for up to " + DurationText.format(shrinkingTime));
+        lines.add(found + "; shrinking it"
+                + (shrinkingTime == null ? "" : " for up to " + DurationText.format(shrinkingTime)));
         try {
             lines.add("original " + capsule.write(directory, "original"));
         } catch (InvalidInputException e) {
@@ -216,12 +217,10 @@ public final class Exploration {
     private Shrunk shrink(Capsule capsule, int workers, ConsoleProgress progress) {
         Scenario failed = capsule.resolvedScenario();
         boolean isExpensive = failed.deployment().capabilities().isExpensive();
-        long affordable = SHRINKING_EVENTS / Math.max(1, capsule.violation().event());
-        int mostRuns =
-                isExpensive ? MIN_SHRINKING_RUNS : Math.clamp(affordable, MIN_SHRINKING_RUNS, MAX_SHRINKING_RUNS);
-        Shrinker shrinker = new Shrinker(new ShrinkLimits(mostRuns, shrinkingTime, workers))
-                .boundingFirstRun(true)
-                .showing(progress);
+        ShrinkLimits limits = isExpensive
+                ? new ShrinkLimits(MAX_EXPENSIVE_SHRINKING_RUNS, ShrinkLimits.DEFAULT_EVENTS, workers)
+                : ShrinkLimits.brief(failed, workers);
+        Shrinker shrinker = new Shrinker(limits).stoppingAfter(shrinkingTime).showing(progress);
         try {
             return shrinker.shrink(failed, capsule.seed(), capsule.violation(), (tried, steps) -> {
                 if (isExpensive && tried >= EXPENSIVE_SHRINKING_RUNS && steps <= Shrinker.READABLE_STEPS) {

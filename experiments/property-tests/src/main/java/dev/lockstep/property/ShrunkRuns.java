@@ -7,7 +7,6 @@ import dev.lockstep.shrink.ShrinkLimits;
 import dev.lockstep.shrink.ShrinkListener;
 import dev.lockstep.shrink.Shrinker;
 import dev.lockstep.shrink.Shrunk;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -42,12 +41,7 @@ record ShrunkRuns(
         }
     }
 
-    private static final ShrinkLimits LIMITS = new ShrinkLimits(1_000, Duration.ofSeconds(10), 1);
-
-    /** Includes the ten seconds that jqwik has not used. */
-    private static final ShrinkLimits DEFERRED = new ShrinkLimits(1_000, Duration.ofSeconds(20), 1);
-
-    private static final ShrinkLimits FULL = new ShrinkLimits(Integer.MAX_VALUE, Duration.ofDays(1), 1);
+    private static final ShrinkLimits FULL = new ShrinkLimits(Integer.MAX_VALUE, Long.MAX_VALUE, 1);
 
     /**
      * Continues where jqwik ended, with the shrinker of exploration: unlike jqwik, it sees the failed run, so it can turn
@@ -75,19 +69,13 @@ record ShrunkRuns(
                 if (part instanceof ShrinkableValue<?> value
                         && value.simplifier() instanceof FixedFields fields
                         && error.scenario().equals(value.value())) {
-                    return shrinkFurther(error, sample, index, fields, runs, LIMITS);
+                    return shrinkFurther(error, sample, index, fields, runs, mode);
                 } else if (part instanceof ShrinkableValue<?> value
                         && value.simplifier() instanceof ExploredSpace.Deferring deferring
                         && deferring.property().defersShrinking()
                         && value.value() instanceof Scenario scenario
                         && scenario.options().equals(error.scenario().options())) {
-                    return shrinkFurther(
-                            error,
-                            sample,
-                            index,
-                            deferring.fields(),
-                            runs,
-                            mode == ShrinkingMode.FULL ? FULL : DEFERRED);
+                    return shrinkFurther(error, sample, index, deferring.fields(), runs, mode);
                 }
             }
         }
@@ -100,7 +88,8 @@ record ShrunkRuns(
             int scenarioIndex,
             FixedFields fields,
             List<TriedRun> runs,
-            ShrinkLimits limits) {
+            ShrinkingMode mode) {
+        ShrinkLimits limits = mode == ShrinkingMode.FULL ? FULL : ShrinkLimits.brief(error.scenario(), 1);
         try {
             Shrunk shrunk = new Shrinker(limits)
                     .constrainedBy(fields, fields::holdIn)

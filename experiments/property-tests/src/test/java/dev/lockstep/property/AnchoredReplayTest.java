@@ -91,7 +91,7 @@ class AnchoredReplayTest {
         Run run = Runner.prepare(scenario, SEED);
         RunResult result = run.execute(ProgressListener.NONE);
         Capsule found = Capsule.of(run, result);
-        return new Shrinker(new ShrinkLimits(200, Duration.ofMinutes(5), 1))
+        return new Shrinker(new ShrinkLimits(200, Long.MAX_VALUE, 1))
                 .shrink(found.resolvedScenario(), SEED, found.violation(), ShrinkListener.NONE)
                 .capsule();
     }

@@ -214,9 +214,14 @@ class PinnedFailureTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"'faults: [crash: {node: 1, at: 1s}]', true", "'faults: []', false"})
-    void aCheckWithNothingToExamineMustPassInALongerRun(String faults, boolean passes) {
-        Scenario scenario = Scenario.fromYaml("{protocol: swim, nodes: 4, duration: 2s, " + faults + "}");
+    @CsvSource({
+        "'faults: [crash: {node: 1, at: 1s}]', true",
+        "'faults: []', true",
+        "'faultModel: {except: [crash]}', false",
+        "'options: {suspicionMultiplier: 1000}', false"
+    })
+    void aCheckWithNothingToExamineMustPassInALongerRun(String fields, boolean passes) {
+        Scenario scenario = Scenario.fromYaml("{protocol: swim, nodes: 4, duration: 2s, " + fields + "}");
 
         LastingReplay replay = replay(pinned(scenario, new Violation("suspicion-timeout", "early", 5, 5, 0)));
 

@@ -1,13 +1,19 @@
 package dev.lockstep.scenario;
 
+import dev.lockstep.fault.Fault;
+import dev.lockstep.fault.FaultPlan;
+import dev.lockstep.fault.FaultType;
 import dev.lockstep.fault.Faults;
+import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.measure.OperationCounts;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.checks.ViolatedCheck;
+import dev.lockstep.scenario.faults.AllowedFaults;
 import dev.lockstep.workload.Phases;
 import dev.lockstep.workload.Script;
 import dev.lockstep.workload.Workloads;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -19,6 +25,10 @@ import java.util.function.BiFunction;
 public final class Regression {
 
     private static final Duration EXTENSION = Duration.ofSeconds(30);
+
+    /** Long enough for a failure detector that waits for confirmations, such as Lifeguard. */
+    private static final Duration DETECTION = Duration.ofMinutes(2);
+
     private static final double LIGHT_LOAD_PER_SECOND = 1;
 
     private final Violation violation;
@@ -112,21 +122,38 @@ public final class Regression {
         if (check.isWait() && operations.invoked() > 0 && operations.succeeded() == operations.invoked()) {
             return true;
         }
-        Scenario longer =
-                scenario.edit().duration(scenario.duration().plus(EXTENSION)).toScenario();
-        RunResult repeat = Runner.prepare(longer, result.seed()).likelyToFail().execute(progress);
-        // A shrunk script leaves the cluster idle. A load can also hide a bug, so the idle run must not fail first.
-        if (repeat.held()
-                && checkIn.apply(longer, repeat.checks()).examinedNothing()
-                && longer.clients() > 0
-                && longer.workload() instanceof Script script) {
-            longer = longer.edit()
-                    .workload(withLightLoad(script, scenario.duration()))
-                    .toScenario();
-            repeat = Runner.prepare(longer, result.seed()).likelyToFail().execute(progress);
+        // each further stimulus can also hide a bug, so it follows only a run that has examined nothing and has not
+        // failed
+        for (Scenario stimulated : stimulated(scenario)) {
+            RunResult repeat =
+                    Runner.prepare(stimulated, result.seed()).likelyToFail().execute(progress);
+            ViolatedCheck again = checkIn.apply(stimulated, repeat.checks());
+            if (!repeat.held() || again.whyUndecided().isEmpty() || !again.examinedNothing()) {
+                return repeat.held() && again.whyUndecided().isEmpty();
+            }
         }
-        return repeat.held()
-                && checkIn.apply(longer, repeat.checks()).whyUndecided().isEmpty();
+        return false;
+    }
+
+    /** Returns continuations that give a check more and more to examine: time, a load instead of a shrunk script, and a failed replica. */
+    private static List<Scenario> stimulated(Scenario scenario) {
+        Duration end = scenario.duration();
+        List<Scenario> runs = new ArrayList<>();
+        runs.add(scenario.edit().duration(end.plus(EXTENSION)).toScenario());
+        if (scenario.clients() > 0 && scenario.workload() instanceof Script script) {
+            runs.add(runs.getLast().edit().workload(withLightLoad(script, end)).toScenario());
+        }
+        int last = scenario.nodes() / scenario.groups() - 1;
+        if (last > 0 && new AllowedFaults(scenario).allows(FaultType.CRASH, List.of(NodeTarget.node(last)))) {
+            List<Fault> faults = new ArrayList<>(scenario.faults().faults());
+            faults.add(Faults.at(end).node(last).crash());
+            runs.add(runs.getLast()
+                    .edit()
+                    .faults(new FaultPlan(faults))
+                    .duration(end.plus(DETECTION))
+                    .toScenario());
+        }
+        return runs;
     }
 
     /** Returns the operations of a script that precede a time, and a light load from then on. */

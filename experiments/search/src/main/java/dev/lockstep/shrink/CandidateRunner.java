@@ -1,5 +1,6 @@
 package dev.lockstep.shrink;
 
+import com.google.common.math.LongMath;
 import dev.lockstep.execution.OrderedExecutor;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
@@ -24,8 +25,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs candidate scenarios in parallel and finds the first in order that reproduces the failure. Runs are counted as if
- * they were sequential, so neither the count nor the outcome depends on the number of workers.
+ * Runs candidate scenarios in parallel and finds the first in order that reproduces the failure. Runs and their events
+ * are counted as if they were sequential, so neither the counts nor the outcome depend on the number of workers.
  */
 final class CandidateRunner implements AutoCloseable {
 
@@ -38,19 +39,26 @@ final class CandidateRunner implements AutoCloseable {
     /** Each worker also has to load and compile its own copy of a threaded library. */
     private static final int REJECTIONS_PER_THREADED_WORKER = 32;
 
+    /** A candidate with this many times the events of the original run is no simplification, and must not use up the budget. */
+    private static final int MAX_GROWTH = 10;
+
+    /** A candidate may always have this many events, because a simpler workload can be heavier. */
+    private static final long MIN_EVENT_LIMIT = 1_000_000;
+
+    private final long eventsPerRun;
     private final int rejectionsPerWorker;
-    private final Violation sought;
     private final FailureShape shape;
     private final @Nullable LogContext context;
     private final ShrinkLimits limits;
     private final Predicate<Scenario> isAllowed;
     private final BooleanSupplier isOver;
     private final IntConsumer counter;
-    private final OrderedExecutor<Optional<Capsule>> pool;
+    private final OrderedExecutor<Outcome> pool;
     /** The runs already tested. They are deterministic, so none is tested twice. */
     private final Set<Attempt> tried = new HashSet<>();
 
     private int runs;
+    private long events;
     private int rejectionsInARow;
 
     /** An additional stop condition for the current phase, evaluated between runs. */
@@ -62,7 +70,7 @@ final class CandidateRunner implements AutoCloseable {
      * @param original the failing scenario, which is never tested as a candidate
      * @param failure the capsule of its run
      * @param isAllowed selects the candidates that may run
-     * @param isOver returns whether the time limit has been reached; called from several threads
+     * @param isOver returns whether shrinking has been stopped; called from several threads
      * @param counter receives the number of runs so far after each run
      */
     CandidateRunner(
@@ -73,7 +81,8 @@ final class CandidateRunner implements AutoCloseable {
             BooleanSupplier isOver,
             IntConsumer counter) {
         this.tried.add(new Attempt(original, failure.seed(), Long.MAX_VALUE));
-        this.sought = failure.violation();
+        this.eventsPerRun = Math.max(
+                MIN_EVENT_LIMIT, LongMath.saturatedMultiply(failure.violation().event(), MAX_GROWTH));
         this.shape = FailureShape.of(failure.violation());
         this.context = failure.log();
         // only the capsules of threaded libraries name a JDK
@@ -96,6 +105,21 @@ final class CandidateRunner implements AutoCloseable {
 
     private record Attempt(Scenario scenario, long seed, long horizonNanos) {}
 
+    /** The capsule of a run if it reproduces the failure, and the events that it took. */
+    private record Outcome(@Nullable Capsule capsule, long events) {}
+
+    /** Returns the number of events so far. */
+    long events() {
+        return events;
+    }
+
+    /** Returns a condition that holds once one part in this many of the remaining runs or events is spent. */
+    BooleanSupplier afterOneIn(int parts) {
+        long lastRun = runs + (long) Math.ceilDiv(remainingRuns(), parts);
+        long lastEvent = events + Math.ceilDiv(limits.mostEvents() - events, parts);
+        return () -> runs >= lastRun || events >= lastEvent;
+    }
+
     /** Returns the number of runs so far. */
     int runs() {
         return runs;
@@ -115,6 +139,7 @@ final class CandidateRunner implements AutoCloseable {
     /** Returns whether the search must not start any more runs. */
     boolean isOver() {
         return runs >= limits.mostRuns()
+                || events >= limits.mostEvents()
                 || isPhaseOver.getAsBoolean()
                 || isOver.getAsBoolean()
                 || Thread.currentThread().isInterrupted();
@@ -174,13 +199,15 @@ final class CandidateRunner implements AutoCloseable {
             pool.discard(1);
             return null;
         }
-        Capsule capsule = pool.takeUnless(isOver).orElse(null);
+        Outcome outcome = pool.takeUnless(isOver);
+        Capsule capsule = outcome.capsule();
         if (capsule == null && isOver.getAsBoolean()) {
             return null;
         }
         tried.add(attempt);
         rejectionsInARow = capsule == null ? rejectionsInARow + 1 : 0;
         runs++;
+        events += outcome.events();
         counter.accept(runs);
         return capsule;
     }
@@ -204,34 +231,34 @@ final class CandidateRunner implements AutoCloseable {
         void add(Candidate candidate) {
             if (!tried.contains(attempt(candidate)) && isAllowed.test(candidate.scenario())) {
                 entries.addLast(candidate);
-                pool.submit(() -> Optional.ofNullable(failing(attempt(candidate))));
+                pool.submit(() -> execute(attempt(candidate)));
             }
         }
 
-        /**
-         * Runs a scenario and returns its capsule if it reproduces the failure. Returns null otherwise, including for a
-         * cancelled run.
-         */
-        private @Nullable Capsule failing(Attempt attempt) {
-            ProgressListener horizon = (nowNanos, endNanos, events) -> {
-                if (nowNanos > attempt.horizonNanos()) {
-                    throw new CancellationException("the run has passed its horizon");
+        private Outcome execute(Attempt attempt) {
+            // a run reports its progress at the same events on every machine
+            ProgressListener limit = (nowNanos, endNanos, soFar) -> {
+                if (nowNanos > attempt.horizonNanos() || soFar > eventsPerRun) {
+                    throw new CancellationException("the run has passed its limit");
                 }
             };
+            Run run = null;
+            Capsule capsule = null;
             try {
                 LogKinds log = new LogKinds(attempt.scenario().cluster());
-                Run run =
-                        Runner.prepare(attempt.scenario(), attempt.seed(), context == null ? List.of() : List.of(log));
-                return run.findViolation(ProgressListener.both(
-                                horizon, ProgressListener.cancellingWhen(() -> isDecided || isOver.getAsBoolean())))
-                        .filter(violation -> FailureShape.of(violation).equals(shape))
-                        .filter(violation -> context == null || context.accepts(log.before(violation)))
-                        .map(violation -> Capsule.of(run, violation).withLog(context))
+                run = Runner.prepare(attempt.scenario(), attempt.seed(), context == null ? List.of() : List.of(log));
+                Violation found = run.findViolation(ProgressListener.both(
+                                limit, ProgressListener.cancellingWhen(() -> isDecided || isOver.getAsBoolean())))
                         .orElse(null);
-            } catch (RuntimeException e) {
+                if (found != null
+                        && FailureShape.of(found).equals(shape)
+                        && (context == null || context.accepts(log.before(found)))) {
+                    capsule = Capsule.of(run, found).withLog(context);
+                }
+            } catch (RuntimeException _) {
                 // A scenario that was cancelled, is invalid or hits a defect does not reproduce the failure.
-                return null;
             }
+            return new Outcome(capsule, run == null ? 0 : run.dispatchedEvents());
         }
     }
 }

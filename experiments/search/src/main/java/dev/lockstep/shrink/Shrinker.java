@@ -2,6 +2,7 @@ package dev.lockstep.shrink;
 
 import com.google.common.base.Stopwatch;
 import com.google.common.base.Suppliers;
+import com.google.common.base.Ticker;
 import dev.lockstep.execution.OrderedExecutor;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.ProgressListener;
@@ -45,7 +46,8 @@ public final class Shrinker {
     private static final Duration SHORT_RUN_TIME = Duration.ofSeconds(1);
 
     private final ShrinkLimits limits;
-    private boolean boundsFirstRun;
+    private final Ticker clock;
+    private @Nullable Duration timeLimit;
     private Function<Scenario, Simplifier<Scenario>> simplifiers =
             scenario -> new ScenarioSimplifier(Frame.of(scenario));
     private Predicate<Scenario> isAllowed = scenario -> true;
@@ -54,16 +56,23 @@ public final class Shrinker {
 
     /** Creates a shrinker that applies the given limits to each failure. */
     public Shrinker(ShrinkLimits limits) {
+        this(limits, Ticker.systemTicker());
+    }
+
+    Shrinker(ShrinkLimits limits, Ticker clock) {
         this.limits = limits;
+        this.clock = clock;
     }
 
     /**
-     * Sets whether the initial reproduction run counts toward the time limit and is cancelled when the limit is
-     * reached. The default is false.
+     * Stops shrinking a failure after a wall-clock time, as {@link #stop} does. The time never steers the search, so it matters
+     * only if it is reached.
+     *
+     * @param limit includes the run that confirms the failure; null for none, which is the default
      */
     @Internal
-    public Shrinker boundingFirstRun(boolean isBounded) {
-        boundsFirstRun = isBounded;
+    public Shrinker stoppingAfter(@Nullable Duration limit) {
+        timeLimit = limit;
         return this;
     }
 
@@ -75,7 +84,7 @@ public final class Shrinker {
         return this;
     }
 
-    /** Shows the first run, the candidates and the time limit on a progress line. */
+    /** Shows the first run, the candidates and any time limit on a progress line. */
     @Internal
     public Shrinker showing(ConsoleProgress line) {
         progress = line;
@@ -110,22 +119,14 @@ public final class Shrinker {
             Scenario resolved, long seed, Violation violation, @Nullable LogContext log, ShrinkListener caller) {
         // The original description and window would not apply to the shrunk scenario.
         Scenario scenario = resolved.toBuilder().description("").window(null).build();
-        long firstNanos = System.nanoTime();
-        Capsule original = original(scenario, seed, violation, firstNanos).withLog(log);
-        long startNanos = boundsFirstRun ? firstNanos : System.nanoTime();
+        BooleanSupplier isOver = stopCondition();
+        Capsule original = original(scenario, seed, violation, isOver).withLog(log);
         Simplifier<Scenario> simplifier = simplifiers.apply(scenario);
-        ShrinkListener listener = shown(caller, limits.longest().minusNanos(System.nanoTime() - startNanos));
+        ShrinkListener listener = shown(caller);
         Descent descent = new Descent(scenario, original, simplifier, listener);
-        try (CandidateRunner runner = new CandidateRunner(
-                scenario,
-                original,
-                limits,
-                isAllowed,
-                () -> isStopped
-                        || System.nanoTime() - startNanos > limits.longest().toNanos(),
-                descent::tried)) {
-            BooleanSupplier isHalfSpent = () -> 2L * runner.runs() >= limits.mostRuns()
-                    || System.nanoTime() - startNanos > limits.longest().toNanos() / 2;
+        try (CandidateRunner runner =
+                new CandidateRunner(scenario, original, limits, isAllowed, isOver, descent::tried)) {
+            BooleanSupplier isHalfSpent = runner.afterOneIn(2);
             descent.thinOut(runner);
             if (scenario.deployment().capabilities().isExpensive()) {
                 descent.removeStepsFirst(runner);
@@ -140,16 +141,32 @@ public final class Shrinker {
             descent.descendWithoutTriggers(runner);
             Capsule simplest = descent.capsule();
             return new Shrunk(
-                    simplest, Steps.count(resolved), Steps.count(descent.scenario()), runner.runs(), runner.isOver());
+                    simplest,
+                    Steps.count(resolved),
+                    Steps.count(descent.scenario()),
+                    runner.runs(),
+                    runner.events(),
+                    runner.isOver());
         }
     }
 
-    private ShrinkListener shown(ShrinkListener listener, Duration timeLeft) {
+    private BooleanSupplier stopCondition() {
+        Duration limit = timeLimit;
+        if (limit == null) {
+            return () -> isStopped;
+        }
+        if (progress != null) {
+            progress.limitedTo(limit);
+        }
+        long startNanos = clock.read();
+        return () -> isStopped || clock.read() - startNanos > TimeUnit.NANOSECONDS.convert(limit);
+    }
+
+    private ShrinkListener shown(ShrinkListener listener) {
         ConsoleProgress line = progress;
         if (line == null) {
             return listener;
         }
-        line.limitedTo(timeLeft);
         line.update("shrinking");
         return (runs, steps) -> {
             line.update("shrinking, run " + runs + "; faults and actions left: " + steps);
@@ -157,12 +174,9 @@ public final class Shrinker {
         };
     }
 
-    private Capsule original(Scenario scenario, long seed, Violation violation, long startNanos) {
+    private Capsule original(Scenario scenario, long seed, Violation violation, BooleanSupplier isOver) {
         Run run = Runner.prepare(scenario, seed);
-        BooleanSupplier isOver = () -> isStopped
-                || (boundsFirstRun
-                        && System.nanoTime() - startNanos > limits.longest().toNanos());
-        Supplier<Stopwatch> sinceOver = Suppliers.memoize(Stopwatch::createStarted);
+        Supplier<Stopwatch> sinceOver = Suppliers.memoize(() -> Stopwatch.createStarted(clock));
         BooleanSupplier isLate =
                 () -> isOver.getAsBoolean() && sinceOver.get().elapsed(TimeUnit.NANOSECONDS) > SHORT_RUN_TIME.toNanos();
         ProgressListener cancelling = ProgressListener.cancellingWhen(() -> isLate.getAsBoolean()

@@ -32,7 +32,7 @@ class DecisionShrinkingTest {
         Run run = Runner.prepare(scenario, 1);
         Capsule failure = Capsule.of(run, run.execute(ProgressListener.NONE));
 
-        Capsule shrunk = new Shrinker(new ShrinkLimits(100, Duration.ofMinutes(5), 1))
+        Capsule shrunk = new Shrinker(new ShrinkLimits(100, Long.MAX_VALUE, 1))
                 .shrink(failure.resolvedScenario(), 1, failure.violation(), ShrinkListener.NONE)
                 .capsule();
 

@@ -64,7 +64,7 @@ class OperationShrinkingTest {
                 .orElseThrow();
         Violation violation = Runner.run(scenario, seed).violations().get(0);
 
-        Capsule capsule = new Shrinker(new ShrinkLimits(200, Duration.ofMinutes(10), 1))
+        Capsule capsule = new Shrinker(new ShrinkLimits(200, Long.MAX_VALUE, 1))
                 .shrink(scenario, seed, violation, ShrinkListener.NONE)
                 .capsule();
 

@@ -3,6 +3,7 @@ package dev.lockstep.shrink;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.base.Ticker;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.scenario.EchoProtocol;
 import dev.lockstep.scenario.MeasurementWindow;
@@ -13,9 +14,12 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.store.Replay;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -65,6 +69,49 @@ class ShrinkerTest {
     void theResultDoesNotDependOnTheNumberOfWorkers() {
         assertThat(shrunk(1, 1_000)).isEqualTo(shrunk(3, 1_000));
         assertThat(shrunk(1, 2)).isEqualTo(shrunk(3, 2));
+    }
+
+    @Test
+    void theLimitOnEventsEndsTheSearchAtTheSameRunWithAnyNumberOfWorkers() {
+        Shrunk whole = shrunk(1, 30);
+        long events = whole.events() / 2;
+
+        assertThat(IntStream.of(1, 3)
+                        .mapToObj(workers -> new Shrinker(new ShrinkLimits(30, events, workers))
+                                .shrink(BROKEN, SEED, violation(), ShrinkListener.NONE))
+                        .distinct())
+                .singleElement()
+                .satisfies(shrunk -> {
+                    assertThat(shrunk.isCutShort()).isTrue();
+                    assertThat(shrunk.events()).isGreaterThanOrEqualTo(events);
+                    assertThat(shrunk.runs()).isLessThan(whole.runs());
+                });
+    }
+
+    @Test
+    void aSlowMachineArrivesAtTheSameCapsule() {
+        Shrunk fast = shrunk(1, 30);
+
+        assertThat(takingAnHourPerRun(null)).isEqualTo(fast);
+        assertThat(takingAnHourPerRun(Duration.ofHours(fast.runs()))).isEqualTo(fast);
+    }
+
+    @Test
+    void aTimeLimitOnlyStopsTheSearch() {
+        assertThat(takingAnHourPerRun(Duration.ofMinutes(90))).isEqualTo(shrunk(1, 2));
+    }
+
+    private static Shrunk takingAnHourPerRun(@Nullable Duration limit) {
+        AtomicLong hours = new AtomicLong();
+        Ticker clock = new Ticker() {
+            @Override
+            public long read() {
+                return TimeUnit.HOURS.toNanos(hours.get());
+            }
+        };
+        return new Shrinker(limits(1, 30), clock)
+                .stoppingAfter(limit)
+                .shrink(BROKEN, SEED, violation(), (runs, _) -> hours.set(runs));
     }
 
     @Test
@@ -138,7 +185,7 @@ class ShrinkerTest {
     }
 
     private static ShrinkLimits limits(int workers, int runs) {
-        return new ShrinkLimits(runs, Duration.ofMinutes(10), workers);
+        return new ShrinkLimits(runs, Long.MAX_VALUE, workers);
     }
 
     private static Violation violation() {

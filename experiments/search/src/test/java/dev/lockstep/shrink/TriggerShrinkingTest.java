@@ -10,7 +10,6 @@ import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.store.Capsule;
-import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -36,7 +35,7 @@ class TriggerShrinkingTest {
                 """);
         Violation violation = Runner.run(scenario, 2).violations().get(0);
 
-        Capsule shrunk = new Shrinker(new ShrinkLimits(400, Duration.ofMinutes(5), 1))
+        Capsule shrunk = new Shrinker(new ShrinkLimits(400, Long.MAX_VALUE, 1))
                 .shrink(scenario, 2, violation, ShrinkListener.NONE)
                 .capsule();
 

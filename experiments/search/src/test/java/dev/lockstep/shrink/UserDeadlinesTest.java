@@ -9,7 +9,6 @@ import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.scenario.Verdicts;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -66,7 +65,7 @@ class UserDeadlinesTest {
     void aShrunkRunKeepsItsCauseAndPassesWithAProtocolThatRetries() {
         Scenario failing = checkedBy(AllServed.class).bind();
 
-        Scenario shrunk = new Shrinker(new ShrinkLimits(200, Duration.ofDays(1), 1))
+        Scenario shrunk = new Shrinker(new ShrinkLimits(200, Long.MAX_VALUE, 1))
                 .shrink(failing, 1, Runner.run(failing, 1).violations().get(0), ShrinkListener.NONE)
                 .capsule()
                 .resolvedScenario();

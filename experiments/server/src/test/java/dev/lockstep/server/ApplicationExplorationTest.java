@@ -152,7 +152,7 @@ final class ApplicationExplorationTest {
                 """);
         Violation violation = Runner.run(scenario, 1).violations().get(0);
 
-        Shrunk shrunk = new Shrinker(new ShrinkLimits(5, Duration.ofDays(1), 1))
+        Shrunk shrunk = new Shrinker(new ShrinkLimits(5, Long.MAX_VALUE, 1))
                 .shrink(scenario, 1, violation, ShrinkListener.NONE);
 
         assertThat(shrunk.capsule().resolvedScenario().faults())

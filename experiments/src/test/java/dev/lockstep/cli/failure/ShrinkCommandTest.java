@@ -82,6 +82,12 @@ class ShrinkCommandTest {
     }
 
     @Test
+    void theLimitOnEventsEndsTheSearch() {
+        assertThat(execute("shrink", capsule.toString(), "--events", "1").out)
+                .contains("after 1 candidate run", "shrinking did not finish: event limit reached");
+    }
+
+    @Test
     void theTestFailsForTheSameReason() throws Exception {
         execute("shrink", capsule.toString());
         Path source = folder.resolve("EchoTestSeed1Test.java");
@@ -128,6 +134,7 @@ class ShrinkCommandTest {
     @Test
     void whatCannotBeShrunkIsToldInOneLine() throws IOException {
         refuses("--runs 0 must be at least 1", capsule.toString(), "--runs", "0");
+        refuses("--events 0", capsule.toString(), "--events", "0");
         refuses("--budget 0s must be above 0", capsule.toString(), "--budget", "0s");
         refuses("--parallel 0 must be between", capsule.toString(), "--parallel", "0");
         refuses("there is no such file", folder.resolve("none.json").toString());

@@ -30,7 +30,6 @@ import dev.lockstep.study.explore.HuntReport.Prey;
 import dev.lockstep.study.explore.HuntReport.Sequel;
 import java.io.PrintStream;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,29 +42,31 @@ import org.jspecify.annotations.Nullable;
 /** Shrinks the failures of an exploration, and writes the scenario, test and diagram of each. */
 final class FailureArtifacts {
 
-    private static final int MAX_SHRINKING_RUNS = 1_000;
-    private static final Duration MAX_SHRINKING_TIME = Duration.ofSeconds(20);
     /** The length of the printed causal trace. The diagram contains the full trace. */
     private static final int SENTENCES = 6;
 
     private final ExplorationStore store;
     private final PrintStream messages;
-    private final Shrinker shrinker;
+    private final int workers;
     private final CommandSession session;
     private final Map<Path, String> continuations = new LinkedHashMap<>();
+    private volatile @Nullable Shrinker shrinker;
     private volatile boolean isStopped;
 
     FailureArtifacts(ExplorationStore store, CommandSession session, int workers) {
         this.session = session;
         this.store = store;
         this.messages = session.messages();
-        this.shrinker = new Shrinker(new ShrinkLimits(MAX_SHRINKING_RUNS, MAX_SHRINKING_TIME, workers));
+        this.workers = workers;
     }
 
     /** Skips the remaining shrinking and diagrams. Any thread may call this. */
     void stop() {
         isStopped = true;
-        shrinker.stop();
+        Shrinker current = shrinker;
+        if (current != null) {
+            current.stop();
+        }
     }
 
     /**
@@ -107,7 +108,7 @@ final class FailureArtifacts {
         Integer known = store.steps(finding);
         Shrunk shrunk = known == null
                 ? shrink(Variants.distinguished(finding.capsule(), hunt))
-                : new Shrunk(finding.capsule(), known, known, 0, false);
+                : new Shrunk(finding.capsule(), known, known, 0, 0, false);
         Capsule capsule =
                 shrunk.capsule().withRate(hunt.scope() == null ? new FailureRate(finding.times(), hunt.runs()) : null);
         store.write(finding, capsule);
@@ -121,11 +122,13 @@ final class FailureArtifacts {
     }
 
     private Shrunk shrink(Capsule capsule) {
+        Shrinker current = new Shrinker(ShrinkLimits.brief(capsule.resolvedScenario(), workers));
+        shrinker = current;
         if (isStopped) {
             return Shrunk.unchanged(capsule, true);
         }
         try (ConsoleProgress progress = session.progress(ConsoleProgress.Unit.RUNS)) {
-            return shrinker.showing(progress).shrink(capsule, ShrinkListener.NONE);
+            return current.showing(progress).shrink(capsule, ShrinkListener.NONE);
         } catch (CancellationException stopped) {
             return Shrunk.unchanged(capsule, true);
         } catch (NotReproducedException e) {

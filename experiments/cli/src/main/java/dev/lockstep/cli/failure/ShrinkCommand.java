@@ -39,16 +39,22 @@ public final class ShrinkCommand extends Subcommand {
     @Option(
             names = "--runs",
             paramLabel = "N",
-            defaultValue = "2000",
+            defaultValue = "" + ShrinkLimits.DEFAULT_RUNS,
             description = "Maximum number of candidate runs. Default: ${DEFAULT-VALUE}.")
     private int runs;
 
     @Option(
+            names = "--events",
+            paramLabel = "N",
+            defaultValue = "" + ShrinkLimits.DEFAULT_EVENTS,
+            description = "Maximum number of events in all candidate runs. Default: ${DEFAULT-VALUE}.")
+    private long events;
+
+    @Option(
             names = "--budget",
             paramLabel = "TIME",
-            defaultValue = "2m",
-            description = "Wall-clock time limit of the search. Default: ${DEFAULT-VALUE}.")
-    private String budget = "";
+            description = "Stop after this wall-clock time, as Ctrl-C does. Default: no limit.")
+    private @Nullable String budget;
 
     @Mixin
     private Workers workers = new Workers();
@@ -66,7 +72,9 @@ public final class ShrinkCommand extends Subcommand {
     @Override
     protected int execute() {
         OptionValues.requirePositive("--runs", runs);
-        ShrinkLimits limits = new ShrinkLimits(runs, budget(), workers.count());
+        OptionValues.requirePositive("--events", events);
+        ShrinkLimits limits = new ShrinkLimits(runs, events, workers.count());
+        Duration time = budget();
         Capsule capsule = Capsule.read(file);
         capsule.classDifference().ifPresent(difference -> session.messages().println("note: " + difference));
         if (capsule.showsAssertion()) {
@@ -75,10 +83,13 @@ public final class ShrinkCommand extends Subcommand {
         }
         session.claimOutput(out);
         Path folder = out != null ? out : Objects.requireNonNullElse(file.getParent(), Path.of(""));
-        return new ShrinkSession(session, limits, session.isJson()).shrink(file, capsule, folder);
+        return new ShrinkSession(session, limits, time, session.isJson()).shrink(file, capsule, folder);
     }
 
-    private Duration budget() {
+    private @Nullable Duration budget() {
+        if (budget == null) {
+            return null;
+        }
         Duration time = OptionValues.duration("--budget", budget);
         if (time.isNegative() || time.isZero()) {
             throw new InvalidInputException("--budget " + budget + " must be above 0");
