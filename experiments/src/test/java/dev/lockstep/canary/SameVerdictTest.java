@@ -91,7 +91,12 @@ class SameVerdictTest {
                         verdict == CheckStatus.FAILED ? Defect.WRONG_READS : Defect.NONE,
                         entry.isRealTime() ? "3s" : "10s"));
         Subject subject = new Subject(scenario, Subject.NO_BOUND, Files.createTempDirectory(directory, "cell"));
-        // the canary has no leader
-        return verdict == CheckStatus.UNDECIDED ? subject.with("faults=[crash: {node: leader, at: 1s}]") : subject;
+        if (verdict != CheckStatus.UNDECIDED) {
+            return subject;
+        }
+        // every role of the canary has a holder, and only the canary can be a whole server
+        return entry == EntryPoint.WHOLE_SERVER
+                ? subject.with("faults=[trigger: {when: SEND, nth: 1000000, inject: [crash: {node: 0}]}]")
+                : subject.with("protocol=raft", "options={}", "faults=[crash: {node: previous leader, at: 1s}]");
     }
 }
