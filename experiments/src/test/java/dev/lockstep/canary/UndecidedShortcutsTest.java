@@ -4,9 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.cli.ExitCode;
 import dev.lockstep.cli.Lockstep;
+import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.report.RunDetails;
+import dev.lockstep.report.RunSummary;
 import dev.lockstep.results.Frame;
+import dev.lockstep.runlog.RunLog;
 import dev.lockstep.runlog.RunValues;
 import dev.lockstep.scenario.CatalogEntry;
+import dev.lockstep.scenario.Conclusion;
 import dev.lockstep.scenario.ExperimentSession;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
@@ -16,12 +21,14 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.study.StoredFrames;
+import dev.lockstep.threshold.Thresholds;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -106,29 +113,34 @@ class UndecidedShortcutsTest {
         write(RAFT + "faults: [{" + fault + "}]");
 
         assertThat(run(ExitCode.UNDECIDED, "run ~/s.yaml"))
-                .contains("never injected anything")
+                .contains("never injected")
                 .doesNotContain("all checks held");
-        assertThat(run(ExitCode.UNDECIDED, "sweep ~/s.yaml --seeds=2")).contains("never injected anything");
+        assertThat(run(ExitCode.UNDECIDED, "sweep ~/s.yaml --seeds=2"))
+                .contains("UNDECIDED: listed faults in 2 of 2 runs");
+        run(ExitCode.UNDECIDED, "saturate ~/s.yaml --seeds=1 --set=costs.receiveMessage=2ms");
         run(ExitCode.HELD, "run ~/s.yaml --set=checks.undecided=REPORT");
         run(ExitCode.FAILED, "run ~/s.yaml --threshold=latency.p50<1us");
     }
 
     @Test
-    void aFaultThatTheRunDoesNotReachLeavesOnlyGatesUndecided() throws IOException {
-        write(RAFT.replace("6s", "30s") + "faults: [{crash: {node: 0, at: 20s}}]");
-        String shortened = " ~/s.yaml --duration=6s";
-        String bounded = shortened + " --threshold=downtimeSeconds<0.5";
+    void aFaultThatAStoppedRunDoesNotReachLeavesOnlyGatesUndecided() {
+        Scenario scenario = Scenario.fromYaml(RAFT + "faults: [{crash: {node: 0, at: 5s}}]");
+        Run run = Runner.prepare(scenario, 1);
+        RunResult result = run.execute((nowNanos, _, _) -> {
+            if (nowNanos > Duration.ofSeconds(3).toNanos()) {
+                run.observedSimulation().stop();
+            }
+        });
+        RunSummary summary = new RunSummary(scenario, result, RunDetails.NONE);
+        Thresholds bound = Thresholds.parse(List.of("downtimeSeconds<0.5"), MetricRegistry.common());
+        bound.add(result, "seed 1");
 
-        run(ExitCode.HELD, "run" + shortened);
-        run(ExitCode.HELD, "baseline save ~/b.json" + shortened + " --seeds=2");
-        run(ExitCode.HELD, "run" + bounded + " --set=checks.undecided=REPORT");
-        run(ExitCode.FAILED, "run" + bounded + " --threshold=latency.p50<1us");
-        assertThat(run(ExitCode.UNDECIDED, "run" + bounded)).contains("never reached fault");
-        assertThat(run(ExitCode.UNDECIDED, "sweep" + bounded + " --seeds=2")).contains("never reached fault");
-        assertThat(run(ExitCode.UNDECIDED, "baseline compare ~/b.json")).contains("never reached fault");
-        String search = " --seeds=1 --set=costs.receiveMessage=2ms";
-        run(ExitCode.HELD, "saturate" + shortened + search);
-        assertThat(run(ExitCode.UNDECIDED, "saturate" + bounded + search)).contains("never reached fault");
+        assertThat(summary.alone(Thresholds.none()).status()).isEqualTo(Conclusion.PASSED);
+        assertThat(summary.alone(bound).status()).isEqualTo(Conclusion.UNDECIDED);
+        assertThat(summary.alone(bound).badVerdicts()).anyMatch(line -> line.contains("never reached fault"));
+        assertThat(summary.withVerdict(summary.content().gatedByBaseline(), RunLog.of(result))
+                        .status())
+                .isEqualTo(Conclusion.UNDECIDED);
     }
 
     @Test
@@ -198,7 +210,7 @@ class UndecidedShortcutsTest {
         run(ExitCode.HELD, command);
 
         write("{name: some, protocol: canary, nodes: 3, clients: 2, options: {defect: FAILS_SOME}}");
-        assertThat(run(ExitCode.NO_VERDICT, command)).contains("UNDECIDED");
+        assertThat(run(ExitCode.FAILED, command + " --out=~/out")).contains("progress is violated");
     }
 
     /** Simulates by itself, and discards the verdict. */
@@ -244,7 +256,17 @@ class UndecidedShortcutsTest {
         write(RAFT + "faults: [{isolate: {node: leader, at: 0s, lasts: 3s}}]\nchecks: {recovery: 1s}");
 
         assertThat(run(ExitCode.UNDECIDED, "run ~/s.yaml --duration=12s --verbose"))
-                .contains("no node had the role leader at that time", "all checks held");
+                .contains("no node had the role leader at that time", "never found a node in its role");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"NONE, 2, all checks held", "WRONG_READS, 1, A CHECK FAILED"})
+    void aRunWhoseFileCannotBeWrittenStillPrintsItsVerdict(String defect, int exitCode, String verdict)
+            throws IOException {
+        write("{protocol: canary, nodes: 3, clients: 2, duration: 5s, options: {defect: " + defect + "}}");
+        Files.createDirectories(directory.resolve("out/run.json/occupied"));
+
+        assertThat(run(exitCode, "run ~/s.yaml --out=~/out")).contains(verdict, "run.json was not written");
     }
 
     private void write(String scenario) throws IOException {

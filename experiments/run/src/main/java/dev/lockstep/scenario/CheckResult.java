@@ -55,7 +55,7 @@ public record CheckResult(
 
     /** Creates the outcome of a check that the scenario enables. */
     public CheckResult(String name, CheckStatus status, @Nullable Long examined, String unit, String reason) {
-        this(name, status, examined, unit, reason, dev.lockstep.store.migration.StoredVerdicts.kindOf(name, reason));
+        this(name, status, examined, unit, reason, Kind.CHECK);
     }
 
     /** Returns this outcome with another reason and kind. */

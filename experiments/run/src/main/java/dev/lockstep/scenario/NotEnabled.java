@@ -27,9 +27,4 @@ public enum NotEnabled {
     public Examined examined() {
         return new Examined(0, "", reason, Examined.Kind.NOT_ENABLED);
     }
-
-    /** Returns the {@link CheckResult#reason}. */
-    public String reason() {
-        return reason;
-    }
 }

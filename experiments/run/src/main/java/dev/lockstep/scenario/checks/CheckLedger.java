@@ -8,9 +8,11 @@ import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.check.Undecided;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.scenario.CheckResult;
+import dev.lockstep.scenario.CheckResult.Kind;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckVerdict;
 import dev.lockstep.scenario.KnownFailure;
+import dev.lockstep.scenario.NotEnabled;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Violation;
 import java.util.ArrayList;
@@ -131,15 +133,18 @@ public record CheckLedger(
         List<CheckResult> checks = invariants.stream()
                 .map(invariant ->
                         entry(invariant, activity, CheckStatus.UNDECIDED, KnownFailure.PREFIX + "ended the run"))
+                .map(check -> check.status() == CheckStatus.UNDECIDED
+                        ? check.because(check.reason(), Kind.AFTER_KNOWN_FAILURE)
+                        : check)
                 .toList();
         return new CheckLedger(merged(checks), List.of(), List.of());
     }
 
     /** Returns a copy in which those of the named checks that did not run have this reason. */
-    CheckLedger notRunBecause(String reason, List<String> names) {
+    CheckLedger notRunBecause(NotEnabled why, List<String> names) {
         List<CheckResult> all = checks.stream()
                 .map(check -> check.status() == CheckStatus.NOT_RUN && names.contains(check.name())
-                        ? new CheckResult(check.name(), check.status(), check.examined(), check.unit(), reason)
+                        ? check.because(why.examined().reason(), Kind.NOT_ENABLED)
                         : check)
                 .toList();
         return new CheckLedger(all, observing, violation, undecided, reporter);
@@ -196,7 +201,13 @@ public record CheckLedger(
             return CheckResult.uncounted(invariant.name(), status, reason.isEmpty() ? NOT_COUNTED : reason);
         }
         return examined.count() == 0
-                ? new CheckResult(invariant.name(), CheckStatus.NOT_RUN, 0L, examined.unit(), examined.reason())
+                ? new CheckResult(
+                        invariant.name(),
+                        CheckStatus.NOT_RUN,
+                        0L,
+                        examined.unit(),
+                        examined.reason(),
+                        examined.kind() == Examined.Kind.NOT_ENABLED ? Kind.NOT_ENABLED : Kind.CHECK)
                 : new CheckResult(
                         invariant.name(),
                         status,

@@ -104,7 +104,7 @@ public final class StoredVerdicts {
         }
     }
 
-    public static CheckResult.Kind kindOf(String check, String reason) {
+    private static CheckResult.Kind kindOf(String check, String reason) {
         if (check.startsWith(KNOWN_FAILURE)) {
             return check.contains(" switched off ") ? CheckResult.Kind.SWITCHED_OFF : CheckResult.Kind.KNOWN_FAILURE;
         } else if (reason.startsWith(KNOWN_FAILURE)) {

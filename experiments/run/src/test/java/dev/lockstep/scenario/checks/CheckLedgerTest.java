@@ -12,7 +12,6 @@ import dev.lockstep.check.Undecided;
 import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.CheckVerdict;
-import dev.lockstep.scenario.NotEnabled;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
@@ -155,7 +154,7 @@ class CheckLedgerTest {
         List<CheckResult> runs = List.of(
                 new CheckResult("x", PASSED, 5L, "reads", ""),
                 new CheckResult("x", NOT_RUN, 0L, "", "a"),
-                new CheckResult("x", NOT_RUN, 0L, "", NotEnabled.RECOVERY.reason()),
+                new CheckResult("x", NOT_RUN, 0L, "", "it is not set", CheckResult.Kind.NOT_ENABLED),
                 new CheckResult("x", UNDECIDED, 1L, "reads", "c"),
                 new CheckResult("x", UNDECIDED, 1L, "reads", "b"));
 
@@ -179,8 +178,7 @@ class CheckLedgerTest {
                 CheckSummary.of(List.of(passed)).plus(List.of(passed)).plus(List.of());
 
         assertThat(CheckText.lines(some)).containsExactly("checks       x  passed in all 2 runs that checked it");
-        assertThat(CheckText.lines(some.plus(List.of(notRun("x", NotEnabled.RECOVERY.reason())))))
-                .isEqualTo(CheckText.lines(some));
+        assertThat(CheckText.lines(some.plus(List.of(notEnabled("x"))))).isEqualTo(CheckText.lines(some));
         assertThat(CheckText.lines(some.plus(List.of(notRun("x", "nothing was owed")))))
                 .containsExactly(
                         "checks       x  passed in all 2 runs that checked it; not run in 1 more: nothing was owed");
@@ -188,14 +186,18 @@ class CheckLedgerTest {
 
     @Test
     void checksThatNoRunRequestedShareALine() {
-        String unset = NotEnabled.RECOVERY.reason();
-        CheckSummary summary = CheckSummary.of(List.of(notRun("a", unset), notRun("b", unset), notRun("c", unset)))
+
+        CheckSummary summary = CheckSummary.of(List.of(notEnabled("a"), notEnabled("b"), notEnabled("c")))
                 .plus(List.of(notRun("b", "there were no reads")));
 
         assertThat(CheckText.lines(summary))
                 .containsExactly(
                         "checks       b  not run: there were no reads; some runs did not enable it",
                         "             not enabled: a, c");
+    }
+
+    private static CheckResult notEnabled(String name) {
+        return new CheckResult(name, NOT_RUN, null, "", "it is not set", CheckResult.Kind.NOT_ENABLED);
     }
 
     private static CheckResult notRun(String name, String reason) {
