@@ -98,7 +98,14 @@ class ShrinkerTest {
 
     @Test
     void aTimeLimitOnlyStopsTheSearch() {
-        assertThat(takingAnHourPerRun(Duration.ofMinutes(90))).isEqualTo(shrunk(1, 2));
+        Shrinker interrupted = new Shrinker(limits(1, 30));
+        Shrunk afterTwoRuns = interrupted.shrink(BROKEN, SEED, violation(), (runs, _) -> {
+            if (runs == 2) {
+                interrupted.stop();
+            }
+        });
+
+        assertThat(takingAnHourPerRun(Duration.ofMinutes(90))).isEqualTo(afterTwoRuns);
     }
 
     private static Shrunk takingAnHourPerRun(@Nullable Duration limit) {
@@ -161,6 +168,7 @@ class ShrinkerTest {
                 network: {ordering: DATAGRAM, loss: 0.3}
                 workload: {script: [{at: 1s, client: 0, kind: GET, key: k0}]}
                 faults: [{pause: {node: 1, at: 900ms, lasts: 200ms}}]
+                checks: {watchdog: null}
                 duration: 2s
                 """);
         Scenario plain = delayed.toBuilder().faults(FaultPlan.NONE).build();
