@@ -19,6 +19,7 @@ import dev.lockstep.scenario.syntax.FieldPaths;
 import dev.lockstep.scenario.syntax.JsonTrees;
 import dev.lockstep.scenario.syntax.KindExpansion;
 import dev.lockstep.scenario.syntax.ShortFields;
+import dev.lockstep.workload.OpenLoop;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;

@@ -20,6 +20,7 @@ import dev.lockstep.scenario.syntax.FieldPaths;
 import dev.lockstep.scenario.syntax.JsonTrees;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -135,12 +136,10 @@ record Written(
         all.setAll(part.fields);
         Expansion both = part.expansion;
         if (expansion != null) {
-            ImmutableMap.Builder<String, JsonNode> located = ImmutableMap.builder();
-            expansion.located.entrySet().stream()
-                    .filter(ids -> !all.at(FieldPaths.pointer(ids.getKey())).isMissingNode())
-                    .forEach(located::put);
+            Map<String, JsonNode> located = new LinkedHashMap<>(expansion.located);
+            located.keySet().removeIf(path -> all.at(FieldPaths.pointer(path)).isMissingNode());
             located.putAll(both == null ? Map.of() : both.located);
-            both = new Expansion(expansion.context, located.buildKeepingLast());
+            both = new Expansion(expansion.context, ImmutableMap.copyOf(located));
         }
         return new Written(all, part.passed, file, part.fit, part.dropped, both);
     }
@@ -187,7 +186,11 @@ record Written(
                 case FieldPaths.NETWORK -> network(supplied.network(), scenario.network());
                 case "checks" -> changed(supplied.checks(), scenario.checks());
                 case FieldPaths.FAULTS, FieldPaths.ADMINISTRATION -> unlessEmpty(values.path(name));
-                case DefaultWorkload.FIELD -> OmittedLoad.asInFile(values, scenario.unset());
+                // the passed workload has replaced that of a preset, which must not fill its omitted parts
+                case DefaultWorkload.FIELD ->
+                    supplied.unset().contains(name)
+                            ? OmittedLoad.asInFile(values, scenario.unset())
+                            : values.path(name);
                 default -> values.path(name);
             };
             if (!value.isMissingNode()) {

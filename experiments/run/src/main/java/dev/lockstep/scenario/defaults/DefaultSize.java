@@ -1,7 +1,6 @@
 package dev.lockstep.scenario.defaults;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
 
 /**
  * The numbers of replicas and clients of a scenario that sets none.
@@ -11,7 +10,6 @@ import java.util.List;
 public record DefaultSize(int groups) {
     public static final String NODES = "nodes";
     public static final String CLIENTS = "clients";
-    public static final List<String> FIELDS = List.of(NODES, CLIENTS);
 
     /** Five replicas tolerate two crashes. */
     public static final int REPLICAS = 5;
