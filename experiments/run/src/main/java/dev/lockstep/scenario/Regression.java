@@ -78,7 +78,12 @@ public final class Regression {
         RunResult run = needsHealing ? Runner.run(judged, result.seed()) : result;
         // a fix may remove the role or the event that a fault waits for
         Verdict ofChecks = Judge.ofChecks(Expectations.DEFAULT, run.checks());
-        if (ofChecks.status() == CheckStatus.FAILED || ofChecks.status() == CheckStatus.UNDECIDED) {
+        // the check that had failed is judged below, where the probes of a calm phase count
+        boolean isOpenOtherwise = ofChecks.status() == CheckStatus.UNDECIDED
+                && !ofChecks.causes().stream()
+                        .allMatch(cause ->
+                                cause instanceof Cause.CheckUndecided(String name, String _) && checks.contains(name));
+        if (ofChecks.status() == CheckStatus.FAILED || isOpenOtherwise) {
             return ofChecks;
         } else if (checks.isEmpty()) {
             return mayPassNone ? Judge.ofFix(null) : ofChecks;
@@ -103,14 +108,7 @@ public final class Regression {
     @Internal
     public Optional<String> whyNotShown(Scenario scenario, RunResult result) {
         ViolatedCheck check = checkIn.apply(scenario, result.checks());
-        return check.whyUndecided().filter(_ -> !(sawTooLittle(check, result) && showsFix(scenario, check, result)));
-    }
-
-    /** A cluster that does not recover may shrink to a run in which even a correct system serves nothing. */
-    private boolean sawTooLittle(ViolatedCheck check, RunResult result) {
-        return check.examinedNothing()
-                || (violation.facts().rule().equals("not-recovered")
-                        && result.operations().succeeded() == 0);
+        return check.whyUndecided().filter(_ -> !(check.examinedNothing() && showsFix(scenario, check, result)));
     }
 
     /**
@@ -122,8 +120,7 @@ public final class Regression {
         if (check.isWait() && operations.invoked() > 0 && operations.succeeded() == operations.invoked()) {
             return true;
         }
-        // each further stimulus can also hide a bug, so it follows only a run that has examined nothing and has not
-        // failed
+        // a stimulus can also hide a bug, so it follows only a run that examined nothing and did not fail
         for (Scenario stimulated : stimulated(scenario)) {
             RunResult repeat =
                     Runner.prepare(stimulated, result.seed()).likelyToFail().execute(progress);
