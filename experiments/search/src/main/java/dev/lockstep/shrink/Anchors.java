@@ -78,9 +78,8 @@ final class Anchors {
         if (anchors == null || anchors.isEmpty()) {
             return Optional.empty();
         }
-        Scenario extended = scenario.frozen().toBuilder()
-                .duration(scenario.duration().multipliedBy(2))
-                .build();
+        Scenario extended =
+                scenario.edit().duration(scenario.duration().multipliedBy(2)).build();
         return new Anchors(capsule, anchors, extended, progress).place(anchors, status);
     }
 
@@ -150,7 +149,7 @@ final class Anchors {
     }
 
     private Optional<Scenario> currentScenario() {
-        return Steps.built(extended.frozen().toBuilder()
+        return Steps.built(extended.edit()
                 .workload(workload())
                 .faults(new FaultPlan(faults))
                 .administration(actions));

@@ -397,7 +397,7 @@ final class Descent {
                 .isEmpty()) {
             return;
         }
-        Reproduction plain = runner.first(Steps.built(triggered.toBuilder().faults(run.unwrappedFaults())).stream()
+        Reproduction plain = runner.first(Steps.built(triggered.edit().faults(run.unwrappedFaults())).stream()
                 .filter(ScenarioSimplifier.noHarsherThan(triggered))
                 .map(this::candidate)
                 .iterator());
@@ -435,7 +435,7 @@ final class Descent {
         List<Fault> faults = from.faults().faults().stream()
                 .map(fault -> hasUnnamedThreads(fault) ? ((NodeFault.SlowThreads) fault).withThreads(pattern) : fault)
                 .toList();
-        return Steps.built(from.toBuilder().faults(new FaultPlan(faults))).stream();
+        return Steps.built(from.edit().faults(new FaultPlan(faults))).stream();
     }
 
     private static boolean hasUnnamedThreads(Fault fault) {
@@ -448,7 +448,7 @@ final class Descent {
         return (from.checks().linearizability() ? Stream.of(usual, usual.withLinearizability()) : Stream.of(usual))
                 .flatMap(checks -> Stream.of(checks, checks.withApplicationChecksOf(from.checks()))
                         .distinct())
-                .flatMap(checks -> Steps.built(from.toBuilder().checks(checks)).stream());
+                .flatMap(checks -> Steps.built(from.edit().checks(checks)).stream());
     }
 
     /**
@@ -462,7 +462,7 @@ final class Descent {
         // a later step may end a fault that must not become permanent
         Stream<Scenario> shorter = (deadlines.mayExist() ? Stream.of(fewer, from) : Stream.of(fewer))
                 .filter(longer -> soon.compareTo(longer.duration()) < 0)
-                .flatMap(longer -> Steps.built(longer.frozen().toBuilder().duration(soon)).stream());
+                .flatMap(longer -> Steps.built(longer.edit().duration(soon)).stream());
         return Stream.concat(shorter, Stream.of(fewer));
     }
 

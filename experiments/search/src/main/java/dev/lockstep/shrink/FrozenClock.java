@@ -35,9 +35,9 @@ final class FrozenClock {
         List<Watcher> watchers = suspects.stream()
                 .map(suspect -> new Watcher(groups.perGroup(group -> suspect.get())))
                 .toList();
-        Scenario unchecked = scenario.toBuilder()
+        Scenario unchecked = scenario.edit()
                 .checks(RecordCopy.with(RecordCopy.with(scenario.checks(), "custom", null), "invariants", false))
-                .unvalidated();
+                .toScenario();
         Run run = Runner.prepare(unchecked, seed, List.<Observer>copyOf(watchers));
         run.findViolation(progress);
         events = run.dispatchedEvents();

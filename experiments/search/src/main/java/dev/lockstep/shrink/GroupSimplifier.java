@@ -8,7 +8,7 @@ import dev.lockstep.fault.MachineTargets;
 import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.groups.GroupIds;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.scenario.ScenarioBuilder;
+import dev.lockstep.scenario.ScenarioEditor;
 import dev.lockstep.scenario.ScheduledAction;
 import dev.lockstep.workload.Script;
 import java.util.ArrayList;
@@ -34,7 +34,7 @@ final class GroupSimplifier {
     }
 
     /** Returns single groups as clusters of their own, and then scenarios with only the first groups. */
-    Stream<ScenarioBuilder> fewerGroups() {
+    Stream<ScenarioEditor> fewerGroups() {
         int groups = ids.groups();
         if (groups == 1) {
             return Stream.empty();
@@ -63,7 +63,7 @@ final class GroupSimplifier {
      * Keeps consecutive groups. Several begin at group 0, which preserves their placement. A single one needs no
      * machines.
      */
-    private ScenarioBuilder keeping(int first, int count) {
+    private ScenarioEditor keeping(int first, int count) {
         int clients = count * ids.one().clients();
         Function<NodeTarget, @Nullable NodeTarget> moved = target -> moved(target, first, count);
         List<Fault> faults = scenario.faults().faults().stream()
@@ -71,7 +71,7 @@ final class GroupSimplifier {
                         FaultType.handler(fault).restrict(fault, target -> moved.apply(target) != null).stream())
                 .map(fault -> fault.aimed(target -> Objects.requireNonNull(moved.apply(target))))
                 .toList();
-        return scenario.frozen().toBuilder()
+        return scenario.edit()
                 .groups(count)
                 .nodes(count * ids.one().replicas())
                 .clients(clients)
@@ -113,14 +113,14 @@ final class GroupSimplifier {
     }
 
     /** Returns scenarios in which one target is narrowed: a role to an id, or a machine to one of its replicas. */
-    Stream<ScenarioBuilder> narrowerTargets() {
+    Stream<ScenarioEditor> narrowerTargets() {
         List<Fault> faults = scenario.faults().faults();
         return IntStream.range(0, faults.size())
                 .boxed()
                 .flatMap(index -> narrowed(faults.get(index)).map(fault -> {
                     List<Fault> changed = new ArrayList<>(faults);
                     changed.set(index, fault);
-                    return scenario.toBuilder().faults(new FaultPlan(changed));
+                    return scenario.edit().faults(new FaultPlan(changed));
                 }));
     }
 

@@ -4,7 +4,7 @@ import com.google.common.base.Suppliers;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.scenario.ScenarioBuilder;
+import dev.lockstep.scenario.ScenarioEditor;
 import dev.lockstep.scenario.checks.FaultModel;
 import dev.lockstep.workload.OperationKinds;
 import dev.lockstep.workload.Script;
@@ -57,11 +57,11 @@ public final class ScenarioSimplifier implements Simplifier<Scenario> {
                 .flatMap(cluster -> inCluster(scenario, cluster)));
         passes.add(scenario -> built(Stream.of(undisturbed(scenario))));
         passes.add(scenario -> built(networks.simpler(scenario.network())
-                .map(network -> scenario.frozen().toBuilder().network(network))));
+                .map(network -> scenario.edit().network(network))));
         passes.add(scenario -> built(workloads
                 .simpler(scenario.workload())
                 .filter(workload -> scenario.clients() > 0)
-                .map(workload -> scenario.frozen().toBuilder().workload(supported(workload, scenario)))));
+                .map(workload -> scenario.edit().workload(supported(workload, scenario)))));
         passes.add(scenario -> built(settings.simpler(scenario)));
         passes.add(scenario -> ofScript(script -> ScriptSimplifier.simplerValues(
                         script, scenario.deployment().capabilities().hasOpaqueMessages()))
@@ -71,7 +71,7 @@ public final class ScenarioSimplifier implements Simplifier<Scenario> {
         passes.add(scenario -> built(shorter(scenario)));
         passes.add(scenario -> built(plans(scenario)
                 .simplerFaults(scenario.faults())
-                .map(plan -> scenario.toBuilder().faults(plan))));
+                .map(plan -> scenario.edit().faults(plan))));
         passes.add(scenario -> built(new GroupSimplifier(scenario).narrowerTargets()));
         passes.add(ofScript(ScriptSimplifier::rounderTimes));
         return passes.stream().map(ScenarioSimplifier::withinFaultModel).toList();
@@ -80,8 +80,7 @@ public final class ScenarioSimplifier implements Simplifier<Scenario> {
     /** Lifts a script pass to scenarios. It yields nothing unless the workload is a script. */
     static Function<Scenario, Stream<Scenario>> ofScript(Function<Script, Stream<Script>> pass) {
         return scenario -> scenario.workload() instanceof Script script
-                ? built(pass.apply(script)
-                        .map(simpler -> scenario.frozen().toBuilder().workload(simpler)))
+                ? built(pass.apply(script).map(simpler -> scenario.edit().workload(simpler)))
                 : Stream.empty();
     }
 
@@ -119,8 +118,8 @@ public final class ScenarioSimplifier implements Simplifier<Scenario> {
     }
 
     /** Returns the scenario with the reference network and workload. Its steps and any script are unchanged. */
-    private ScenarioBuilder undisturbed(Scenario scenario) {
-        return scenario.frozen().toBuilder()
+    private ScenarioEditor undisturbed(Scenario scenario) {
+        return scenario.edit()
                 .network(frame.plain().network())
                 .workload(
                         scenario.workload() instanceof Script script
@@ -136,7 +135,7 @@ public final class ScenarioSimplifier implements Simplifier<Scenario> {
     }
 
     /** Returns shorter runs, in whole seconds, that preserve the required quiet period after the last fault. */
-    private Stream<ScenarioBuilder> shorter(Scenario scenario) {
+    private Stream<ScenarioEditor> shorter(Scenario scenario) {
         Duration busy = frame.quietEnd() == null
                 ? Steps.lastBegin(scenario).plusNanos(1)
                 : Steps.lastEnd(scenario).plus(frame.quietEnd());
@@ -145,7 +144,7 @@ public final class ScenarioSimplifier implements Simplifier<Scenario> {
         return LongStream.of(min, (min + seconds) / 2, seconds - 1)
                 .filter(shorter -> shorter >= min && shorter < seconds)
                 .distinct()
-                .mapToObj(shorter -> scenario.frozen().toBuilder().duration(Duration.ofSeconds(shorter)));
+                .mapToObj(shorter -> scenario.edit().duration(Duration.ofSeconds(shorter)));
     }
 
     static long wholeSeconds(Duration duration) {
@@ -158,7 +157,7 @@ public final class ScenarioSimplifier implements Simplifier<Scenario> {
 
     private static Stream<Scenario> inCluster(Scenario scenario, Cluster cluster) {
         return built(FaultRemapper.into(scenario.faults(), scenario.cluster(), cluster, scenario.groups())
-                .map(plan -> scenario.frozen().toBuilder()
+                .map(plan -> scenario.edit()
                         .nodes(cluster.replicas())
                         .clients(cluster.clients())
                         .workload(
@@ -171,7 +170,7 @@ public final class ScenarioSimplifier implements Simplifier<Scenario> {
     }
 
     /** Builds the scenarios, dropping the invalid ones. */
-    private static Stream<Scenario> built(Stream<ScenarioBuilder> scenarios) {
+    private static Stream<Scenario> built(Stream<ScenarioEditor> scenarios) {
         return scenarios.flatMap(scenario -> Steps.built(scenario).stream());
     }
 
@@ -184,34 +183,34 @@ public final class ScenarioSimplifier implements Simplifier<Scenario> {
     private record Settings(Scenario plain) {
 
         /** Returns builders with settings reset to their defaults, either a whole group or one value at a time. */
-        Stream<ScenarioBuilder> simpler(Scenario scenario) {
+        Stream<ScenarioEditor> simpler(Scenario scenario) {
             return Stream.of(
-                            Stream.of(scenario.toBuilder().eventLimitOf(plain).shuffleTies(false)),
+                            Stream.of(scenario.edit().eventLimitOf(plain).shuffleTies(false)),
                             new OverrideSimplifier(scenario)
                                     .fewer()
-                                    .map(fewer -> scenario.toBuilder().overrides(fewer)),
+                                    .map(fewer -> scenario.edit().overrides(fewer)),
                             Stream.ofNullable(scenario.machines())
-                                    .map(some -> scenario.frozen().toBuilder().machines(null)),
+                                    .map(some -> scenario.edit().machines(null)),
                             Stream.ofNullable(scenario.memory())
-                                    .map(some -> scenario.toBuilder().memory(null)),
+                                    .map(some -> scenario.edit().memory(null)),
                             Stream.ofNullable(scenario.preload())
-                                    .map(some -> scenario.toBuilder().preload(null)),
+                                    .map(some -> scenario.edit().preload(null)),
                             reset(
                                     scenario.options(),
                                     plain.options(),
-                                    options -> scenario.toBuilder().options(options)),
+                                    options -> scenario.edit().options(options)),
                             reset(
                                     scenario.checks(),
                                     plain.checks(),
-                                    checks -> scenario.toBuilder().checks(checks)),
+                                    checks -> scenario.edit().checks(checks)),
                             reset(
                                     scenario.costs(),
                                     plain.costs(),
-                                    costs -> scenario.toBuilder().costs(costs)),
+                                    costs -> scenario.edit().costs(costs)),
                             reset(
                                     scenario.disk(),
                                     plain.disk(),
-                                    disk -> scenario.toBuilder().disk(disk)))
+                                    disk -> scenario.edit().disk(disk)))
                     .flatMap(settings -> settings);
         }
 
@@ -231,8 +230,8 @@ public final class ScenarioSimplifier implements Simplifier<Scenario> {
         }
 
         /** Returns scenarios in which a part, or one value within it, is reset to its default. */
-        private static <R extends Record> Stream<ScenarioBuilder> reset(
-                R part, R plain, Function<R, ScenarioBuilder> replacing) {
+        private static <R extends Record> Stream<ScenarioEditor> reset(
+                R part, R plain, Function<R, ScenarioEditor> replacing) {
             return RecordSimplifier.reset(part, plain).map(replacing);
         }
     }

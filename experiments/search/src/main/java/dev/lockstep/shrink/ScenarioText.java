@@ -13,6 +13,7 @@ import dev.lockstep.fault.Trigger;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.DefaultDuration;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.ScenarioEditor;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.workload.ClosedLoop;
 import dev.lockstep.workload.OpenLoop;
@@ -74,11 +75,11 @@ public final class ScenarioText {
     }
 
     private static String of(Scenario scenario, JsonNode fields) {
-        Scenario base = Scenario.builder(scenario.protocol())
+        Scenario base = new ScenarioEditor(scenario.protocol())
                 .name(scenario.name())
                 .workload(defaults(scenario.workload()))
                 .duration(DefaultDuration.of(scenario))
-                .unvalidated();
+                .toScenario();
         JsonNode shown = difference(fields, tree(base));
         List<String> lines = new ArrayList<>();
         lines.add("protocol: " + scenario.protocol());

@@ -15,7 +15,7 @@ import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.scenario.ScenarioBuilder;
+import dev.lockstep.scenario.ScenarioEditor;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.workload.Preload;
 import dev.lockstep.workload.Script;
@@ -54,14 +54,14 @@ final class ScriptRecorder implements Observer {
         // An end-of-run check cannot stop the run early and may be slow, so it is disabled.
         Scenario recorded = failure.violation().facts().occurredNanos() == null
                 ? scenario
-                : scenario.toBuilder().checks(Checks.none()).build();
+                : scenario.edit().checks(Checks.none()).build();
         try {
             Runner.prepare(recorded, failure.seed(), List.of(recorder))
                     .findViolation(ProgressListener.cancellingWhen(() -> recorder.isFull() || isOver.getAsBoolean()));
         } catch (CancellationException cancelled) {
             return Optional.empty();
         }
-        ScenarioBuilder builder = scenario.frozen().toBuilder().workload(new Script(recorder.operations));
+        ScenarioEditor builder = scenario.edit().workload(new Script(recorder.operations));
         InitialRecords records = scenario.initialRecords();
         if (scenario.preload() == null && !records.isEmpty()) {
             // Preserve the initial records that the workload implied.
@@ -82,17 +82,14 @@ final class ScriptRecorder implements Observer {
                 .sorted()
                 .toArray();
         double slowest = samples[FSYNC_SAMPLES - 1];
-        Stream<ScenarioBuilder> constant = Stream.of(
+        Stream<ScenarioEditor> constant = Stream.of(
                         slowest, samples[FSYNC_SAMPLES * 9 / 10], samples[FSYNC_SAMPLES / 2])
                 .filter(nanos -> slowest > samples[0] && nanos >= 0)
                 .flatMap(Rounding::oneDigit)
                 .map(nanos -> DurationDistribution.constant(Duration.ofNanos(Math.round(nanos))))
-                .map(time -> scripted.frozen().toBuilder().disk(scripted.disk().withFsync(time)));
+                .map(time -> scripted.edit().disk(scripted.disk().withFsync(time)));
         return Stream.concat(
-                        constant,
-                        Stream.of(
-                                scripted.frozen().toBuilder(),
-                                scripted.frozen().toBuilder().shuffleTies(!scripted.shuffleTies())))
+                        constant, Stream.of(scripted.edit(), scripted.edit().shuffleTies(!scripted.shuffleTies())))
                 .flatMap(builder -> Steps.built(builder).stream());
     }
 

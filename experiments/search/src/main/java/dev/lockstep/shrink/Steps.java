@@ -10,7 +10,7 @@ import dev.lockstep.fault.FaultType;
 import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.scenario.ScenarioBuilder;
+import dev.lockstep.scenario.ScenarioEditor;
 import dev.lockstep.scenario.ScheduledAction;
 import dev.lockstep.workload.OperationKinds;
 import dev.lockstep.workload.Script;
@@ -44,7 +44,7 @@ final class Steps {
 
     /** Returns the scenario without the steps and scripted operations that start after {@code end}. */
     static Scenario until(Duration end, Scenario scenario) {
-        return scenario.frozen().toBuilder()
+        return scenario.edit()
                 .workload(
                         scenario.workload() instanceof Script script
                                 ? new Script(filter(
@@ -110,7 +110,7 @@ final class Steps {
                         .map(other -> fault.aimed(node -> node.equals(target) ? other : node)));
         return Stream.concat(Stream.of(fault), others)
                 .flatMap(aimed -> RecordEdit.with((Record) aimed, "at", at).stream())
-                .flatMap(only -> built(scenario.toBuilder().faults(new FaultPlan(List.of((Fault) only)))).stream());
+                .flatMap(only -> built(scenario.edit().faults(new FaultPlan(List.of((Fault) only)))).stream());
     }
 
     /** Returns the start time of the first step, or zero if there is none. */
@@ -128,7 +128,7 @@ final class Steps {
     }
 
     private static Scenario without(List<Step> removed, Scenario scenario) {
-        return scenario.toBuilder()
+        return scenario.edit()
                 .faults(new FaultPlan(filter(scenario.faults().faults(), fault -> !isAmong(removed, fault))))
                 .administration(filter(scenario.administration(), action -> !isAmong(removed, action)))
                 .controllers(filter(
@@ -163,7 +163,7 @@ final class Steps {
     }
 
     private static boolean isPossible(ScheduledAction action, Scenario scenario, Cluster cluster) {
-        return built(scenario.frozen().toBuilder()
+        return built(scenario.edit()
                         .nodes(cluster.replicas())
                         .clients(cluster.clients())
                         .workload(OperationKinds.IDLE)
@@ -199,7 +199,7 @@ final class Steps {
     }
 
     /** Builds a scenario, or returns empty if it is invalid. */
-    static Optional<Scenario> built(ScenarioBuilder scenario) {
+    static Optional<Scenario> built(ScenarioEditor scenario) {
         try {
             return Optional.of(scenario.build());
         } catch (IllegalArgumentException e) {

@@ -76,7 +76,7 @@ final class TimeShift {
         List<ScheduledAction> actions = scenario.administration().stream()
                 .map(action -> action.movedTo(shifted(action.at(), from, amount)))
                 .toList();
-        return Steps.built(scenario.frozen().toBuilder()
+        return Steps.built(scenario.edit()
                         .workload(new Script(operations))
                         .faults(new FaultPlan(faults))
                         .overrides(new OverrideSimplifier(scenario).moved(time -> shifted(time, from, amount)))
@@ -122,8 +122,7 @@ final class TimeShift {
         Duration end = start.plusMillis(part.toMillis() * 5 / 4 + parts);
         return without(start, start.plus(part.multipliedBy(parts - 1)), scenario)
                 .filter(moved -> end.compareTo(violated) < 0)
-                .flatMap(moved ->
-                        Steps.built(Steps.until(end, moved).frozen().toBuilder().duration(end)).stream());
+                .flatMap(moved -> Steps.built(Steps.until(end, moved).edit().duration(end)).stream());
     }
 
     /** Cuts an interval out of the faults and the script. A generated workload stays as it is. */
@@ -144,7 +143,7 @@ final class TimeShift {
                         || fault.at().plus(fault.window()).compareTo(to) > 0)
                 .map(fault -> moved(fault, move))
                 .toList();
-        return Steps.built(scenario.frozen().toBuilder()
+        return Steps.built(scenario.edit()
                         .workload(load)
                         .faults(new FaultPlan(faults))
                         .overrides(new OverrideSimplifier(scenario).moved(move))

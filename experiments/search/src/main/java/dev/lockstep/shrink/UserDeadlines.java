@@ -74,9 +74,7 @@ final class UserDeadlines {
         Duration end = Comparators.max(
                 earliestEnd(new UserDeadlines(variant)),
                 Steps.firstBegin(scenario).plus(afterSteps()));
-        return Steps.built(
-                        variant.frozen().toBuilder().duration(Duration.ofSeconds(ScenarioSimplifier.wholeSeconds(end))))
-                .stream()
+        return Steps.built(variant.edit().duration(Duration.ofSeconds(ScenarioSimplifier.wholeSeconds(end)))).stream()
                 .filter(new FaultModel(variant)::admits);
     }
 
