@@ -104,7 +104,7 @@ final class LargeCuts {
                 .mapToObj(listed::get)
                 .toList());
         descent.remove(
-                Steps.built(scenario.toBuilder().faults(kept)).stream()
+                Steps.built(scenario.edit().faults(kept)).stream()
                         .map(fewer -> Steps.until(descent.violatedAt(), fewer))
                         .filter(fewer -> Steps.count(fewer) < Steps.count(scenario)),
                 runner);
