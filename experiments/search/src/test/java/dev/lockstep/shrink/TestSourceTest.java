@@ -31,13 +31,12 @@ class TestSourceTest {
     }
 
     @Test
-    void aFaultThatNeverEndsIsHealedBeforeAPassIsRequired() {
+    void theCheckThatHadFailedMustPass() {
         assertThat(source(""))
                 .containsSubsequence(
-                        "import dev.lockstep.fault.Faults;",
                         "result.violations()",
-                        ".fault(Faults.at(scenario.duration()).heal())",
-                        "assertEquals(CheckStatus.PASSED, healed.status()");
+                        "Regression.verdict(scenario, result, \"linearizability\", \"linearizability\")",
+                        "assertEquals(CheckStatus.PASSED, verdict.status()");
     }
 
     @Tag("ci")
@@ -48,12 +47,5 @@ class TestSourceTest {
 
         assertThat(source("")).contains("Runner.run(scenario, result.seed() + i)", "equals(\"linearizability\")");
         assertThat(TestSource.of("late", late, Path.of("")).text()).doesNotContain("result.seed() + i");
-    }
-
-    @Test
-    void aScenarioWhoseFaultsEndMustPassAsItIs() {
-        assertThat(source(", lasts: 3s"))
-                .contains("assertEquals(CheckStatus.PASSED, result.status()")
-                .doesNotContain("Faults");
     }
 }
