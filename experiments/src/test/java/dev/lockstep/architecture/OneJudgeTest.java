@@ -45,8 +45,10 @@ class OneJudgeTest {
 
         assertThat(owners(ours, OneJudgeTest::createsVerdict)).containsExactly("Judge");
         assertThat(owners(ours, OneJudgeTest::combinesChecks)).containsExactly("Judge");
-        // the last two only order statuses by their precedence
-        assertThat(owners(ours, OneJudgeTest::choosesStatus)).containsOnly("Judge", "CheckStatus", "Counts");
+        // CheckStatus and Counts only order statuses by precedence, and UnorderedWrites returns the outcome of its own
+        // check
+        assertThat(owners(ours, OneJudgeTest::choosesStatus))
+                .containsOnly("Judge", "CheckStatus", "Counts", "UnorderedWrites");
         assertThat(owners(ours, OneJudgeTest::matchesReason)).isEmpty();
     }
 

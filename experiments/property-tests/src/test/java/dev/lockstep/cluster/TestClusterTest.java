@@ -273,7 +273,10 @@ class TestClusterTest {
     private static int invokedBy(Scenario scenario, Duration time) {
         try (TestCluster cluster = TestCluster.start(scenario)) {
             cluster.runFor(time);
-            return cluster.events(ClientEvent.Invoked.class).size();
+            int invoked = cluster.events(ClientEvent.Invoked.class).size();
+            // a test in which nothing succeeded would fail
+            cluster.runFor(ofSeconds(3));
+            return invoked;
         }
     }
 
