@@ -46,6 +46,13 @@ final class CandidateRunner implements AutoCloseable {
     private static final long MIN_EVENT_LIMIT = 1_000_000;
 
     private final long eventsPerRun;
+
+    /**
+     * The calm phase heals faults and sends requests, so a run could shrink until only those show the bug. Its scenario would then not
+     * explain the failure, and would give the check nothing to examine after the fix.
+     */
+    private final boolean mayFailInCalmPhase;
+
     private final int rejectionsPerWorker;
     private final FailureShape shape;
     private final @Nullable LogContext context;
@@ -76,6 +83,7 @@ final class CandidateRunner implements AutoCloseable {
     CandidateRunner(
             Scenario original,
             Capsule failure,
+            boolean failedInCalmPhase,
             ShrinkLimits limits,
             Predicate<Scenario> isAllowed,
             BooleanSupplier isOver,
@@ -83,6 +91,7 @@ final class CandidateRunner implements AutoCloseable {
         this.tried.add(new Attempt(original, failure.seed(), Long.MAX_VALUE));
         this.eventsPerRun = Math.max(
                 MIN_EVENT_LIMIT, LongMath.saturatedMultiply(failure.violation().event(), MAX_GROWTH));
+        this.mayFailInCalmPhase = failedInCalmPhase;
         this.shape = FailureShape.of(failure.violation());
         this.context = failure.log();
         // only the capsules of threaded libraries name a JDK
@@ -251,6 +260,7 @@ final class CandidateRunner implements AutoCloseable {
                                 limit, ProgressListener.cancellingWhen(() -> isDecided || isOver.getAsBoolean())))
                         .orElse(null);
                 if (found != null
+                        && (mayFailInCalmPhase || !run.hasBegunCalmPhase())
                         && FailureShape.of(found).equals(shape)
                         && (context == null || context.accepts(log.before(found)))) {
                     capsule = Capsule.of(run, found).withLog(context);

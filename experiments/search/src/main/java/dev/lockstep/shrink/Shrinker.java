@@ -120,12 +120,13 @@ public final class Shrinker {
         // The original description and window would not apply to the shrunk scenario.
         Scenario scenario = resolved.toBuilder().description("").window(null).build();
         BooleanSupplier isOver = stopCondition();
-        Capsule original = original(scenario, seed, violation, isOver).withLog(log);
+        Run first = Runner.prepare(scenario, seed);
+        Capsule original = original(first, violation, isOver).withLog(log);
         Simplifier<Scenario> simplifier = simplifiers.apply(scenario);
         ShrinkListener listener = shown(caller);
         Descent descent = new Descent(scenario, original, simplifier, listener);
-        try (CandidateRunner runner =
-                new CandidateRunner(scenario, original, limits, isAllowed, isOver, descent::tried)) {
+        try (CandidateRunner runner = new CandidateRunner(
+                scenario, original, first.hasBegunCalmPhase(), limits, isAllowed, isOver, descent::tried)) {
             BooleanSupplier isHalfSpent = runner.afterOneIn(2);
             descent.thinOut(runner);
             if (scenario.deployment().capabilities().isExpensive()) {
@@ -174,8 +175,7 @@ public final class Shrinker {
         };
     }
 
-    private Capsule original(Scenario scenario, long seed, Violation violation, BooleanSupplier isOver) {
-        Run run = Runner.prepare(scenario, seed);
+    private Capsule original(Run run, Violation violation, BooleanSupplier isOver) {
         Supplier<Stopwatch> sinceOver = Suppliers.memoize(() -> Stopwatch.createStarted(clock));
         BooleanSupplier isLate =
                 () -> isOver.getAsBoolean() && sinceOver.get().elapsed(TimeUnit.NANOSECONDS) > SHORT_RUN_TIME.toNanos();

@@ -122,6 +122,31 @@ class ShrinkerTest {
     }
 
     @Test
+    void aFailureWithinTheRunDoesNotMoveIntoTheCalmPhase() {
+        // without its last second, the run ends in a wait, and the calm phase gets the answer
+        Scenario paused = Scenario.fromYaml("""
+                protocol: echo
+                options: {breakAfter: 1}
+                nodes: 1
+                clients: 1
+                workload: {script: [{at: 1s, client: 0, kind: GET, key: k0}]}
+                faults: [pause: {node: 0, at: 900ms, lasts: 2500ms}]
+                duration: 4s
+                """);
+        Scenario shorter = paused.toBuilder().duration(Duration.ofSeconds(3)).build();
+        assertThat(Runner.run(shorter, SEED).held()).isFalse();
+
+        Shrunk shrunk = new Shrinker(limits(1, 100))
+                .constrainedBy(
+                        new ScenarioSimplifier(Frame.of(paused)),
+                        candidate -> candidate.faults().equals(paused.faults())
+                                && candidate.workload().equals(paused.workload()))
+                .shrink(paused, SEED, violation(), ShrinkListener.NONE);
+
+        assertThat(shrunk.capsule().resolvedScenario().duration()).isEqualTo(paused.duration());
+    }
+
+    @Test
     void whoIsStoppedGivesWhatThereIs() {
         Shrinker shrinker = new Shrinker(limits(1, 1_000));
         shrinker.stop();
