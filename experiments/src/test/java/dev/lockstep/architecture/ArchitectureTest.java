@@ -158,7 +158,7 @@ class ArchitectureTest {
 
     @Test
     void theScenarioModelDoesNotDependOnItsExecution() {
-        ours.onlyFacadesExecuteScenarios(List.of("Run", "Runner", "RealRun", "Prediction", "RealResult"))
+        ours.onlyFacadesExecuteScenarios(List.of("Run", "Runner", "RealRun", "Regression", "Prediction", "RealResult"))
                 .check(ourClasses);
 
         assertThat(ours.onlyFacadesExecuteScenarios(List.of("Run"))

@@ -42,11 +42,6 @@ public final class UndecidedText {
         return check.check() + " is " + check.text();
     }
 
-    /** Returns the distinct names of the checks. */
-    public static String names(List<Undecided> checks) {
-        return checks.stream().map(Undecided::check).distinct().collect(Collectors.joining(", "));
-    }
-
     /** Summarizes the undecided checks of many runs: one line per check and reason, naming the first affected run. */
     public static final class Summary {
 

@@ -28,7 +28,7 @@ public final class CheckText {
     private static final String FAILED = "A CHECK FAILED";
     private static final String UNDECIDED = "no check failed, but UNDECIDED: ";
     private static final String PASSED = "all checks held";
-    static final String NOT_RUN = "nothing was checked";
+    private static final String NOT_RUN = "nothing was checked";
     static final int LABEL_WIDTH = 13;
 
     private CheckText() {}

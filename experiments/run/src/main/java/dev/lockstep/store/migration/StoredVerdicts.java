@@ -25,7 +25,7 @@ public final class StoredVerdicts {
     private static final String EXPECTATIONS = "expectations";
 
     /** The fields of a result on which its verdict depends. */
-    public static final List<String> FACTS = List.of(EXPECTATIONS, "checks", "faults", "stopped");
+    private static final List<String> FACTS = List.of(EXPECTATIONS, "checks", "faults", "stopped");
 
     private static final String KIND = "kind";
     private static final String REASON = "reason";
