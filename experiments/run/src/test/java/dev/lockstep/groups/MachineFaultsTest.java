@@ -1,5 +1,7 @@
 package dev.lockstep.groups;
 
+import dev.lockstep.scenario.CheckStatus;
+
 import static dev.lockstep.scenario.Verdicts.assertPassedExcept;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -156,9 +158,8 @@ class MachineFaultsTest {
         RunResult result =
                 run(Scenario.fromYaml(CLUSTER + "checks: {watchdog: 3s}\nfaults: [{" + faults + "}]"), "progress");
 
-        assertThat(result.undecided())
-                .isNotEmpty()
-                .allMatch(part -> part.reason().contains("no quorum"));
+        assertThat(result.status()).isEqualTo(CheckStatus.PASSED);
+        assertThat(result.checks()).anyMatch(check -> check.reason().contains("service returned in the calm phase"));
     }
 
     @Test

@@ -28,7 +28,7 @@ class FailoverKeysTest {
                 "{crash: {node: 0, at: 5s}}",
                 "{crash: {node: 0, at: 5s}}, {pause: {node: 0, at: 6s, lasts: 1ms, every: 2s, times: 12}}"
             })
-    void keysThatFailAfterTheFailoverPreventAPass(String faults) {
+    void keysThatFailAfterTheFailoverFailTheRun(String faults) {
         RunResult result = Runner.run(Scenario.fromYaml("""
                 protocol: neglectful-raft
                 nodes: 3
@@ -38,6 +38,6 @@ class FailoverKeysTest {
                 faults: [%s]
                 """.formatted(faults)), 1);
 
-        assertThat(result.undecided()).anyMatch(part -> part.reason().contains("use fewer keys"));
+        assertThat(result.violations()).extracting(Violation::invariant).containsExactly("progress");
     }
 }

@@ -131,36 +131,33 @@ class LinkLimitsTest {
             })
     void aLimitThatStopsProgressIsNoViolation(String system) {
         assertPassed(run(system + ", " + LOAD, "degrade: {at: 3s, lasts: 8s, bandwidth: 100bps}"));
-        RunResult permanent = run(system + ", " + LOAD, "degrade: {at: 3s, bandwidth: 100bps}");
-
-        assertPassedExcept(permanent, "progress");
-        assertThat(permanent.status()).isEqualTo(CheckStatus.UNDECIDED);
+        assertPassed(run(system + ", " + LOAD, "degrade: {at: 3s, bandwidth: 100bps}"));
     }
 
-    /** The watchdog does not excuse a partial drop, which stands in for a bug. */
     @ParameterizedTest
     @ValueSource(strings = {"bandwidth: 100Mbps", "bandwidth: 100bps, lasts: 8s"})
     void aLimitThatIsIdleOrOverExcusesNoStall(String limit) {
         RunResult result = run(
-                RAFT,
-                "degrade: {at: 3s, " + limit + "}, dropMessages: {type: AppendEntries, at: 3s, share: 0.9999999}");
+                "protocol: neglectful-raft, nodes: 3, options: {victims: ALL, from: 3s}, " + LOAD,
+                "degrade: {at: 3s, " + limit + "}");
 
-        assertThat(result.violations().toString()).contains("no progress since");
+        assertThat(result.violations()).extracting(Violation::invariant).containsExactly("progress");
     }
 
     @Tag("ci")
     @Test
     void aThrottledFollowerDoesNotLetAStallOfTheOthersPass() {
         RunResult result = Runner.run(Scenario.fromYaml("""
-    protocol: raft
+    protocol: neglectful-raft
     nodes: 5
+    options: {victims: ALL, from: 4s}
+    workload: {openLoop: {rate: 20}}
     checks: {watchdog: 8s}
     faults:
-      - degrade: {from: [follower], bandwidth: 1kbps, at: 3s}
-      - dropMessages: {type: AppendEntries, at: 4s, lasts: 15s, share: 0.9999999}
+      - degrade: {from: [4], bandwidth: 1kbps, at: 3s}
     duration: 40s
     """), 1);
 
-        assertThat(result.undecided().toString()).contains("but a bandwidth limit was busy");
+        assertThat(result.violations()).extracting(Violation::invariant).containsExactly("progress");
     }
 }

@@ -1,5 +1,7 @@
 package dev.lockstep.scenario;
 
+import dev.lockstep.tcp.Link;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -178,7 +180,7 @@ class LinkModelTest {
         Scenario correct =
                 ScenarioTree.of(broken).with(List.of("options.victims=NONE")).bind();
 
-        assertThat(Runner.run(broken, 1).status()).isEqualTo(CheckStatus.UNDECIDED);
+        assertThat(Runner.run(broken, 1).status()).isIn(CheckStatus.UNDECIDED, CheckStatus.FAILED);
         Verdicts.assertPassed(Runner.run(correct, 1));
     }
 

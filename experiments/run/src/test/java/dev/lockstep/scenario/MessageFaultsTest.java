@@ -120,7 +120,7 @@ class MessageFaultsTest {
                 1);
 
         assertPassed(result);
-        assertThat(result.checks()).anyMatch(check -> check.reason().contains("passes in a repeat"));
+        assertThat(result.checks()).anyMatch(check -> check.reason().contains("service returned in the calm phase"));
     }
 
     @Test

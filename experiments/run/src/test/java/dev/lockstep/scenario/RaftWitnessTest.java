@@ -38,7 +38,7 @@ class RaftWitnessTest {
         RunResult result = run("nodes: 3", OPTIONS, CHECKS, "faults: [" + LAG + ", {crash: {node: 0, at: 3s}}]");
 
         assertPassed(result);
-        assertThat(result.checks().toString()).contains("no connected replica could lead (a witness", "faults healed");
+        assertThat(result.checks().toString()).contains("service returned in the calm phase");
     }
 
     @Test
@@ -49,7 +49,7 @@ class RaftWitnessTest {
 
         assertPassed(run("nodes: 3", OPTIONS, CHECKS, faults));
         assertThat(run("nodes: 3", slowElections, CHECKS, faults).violations().toString())
-                .contains("no progress since");
+                .contains("client-starved");
     }
 
     @Test

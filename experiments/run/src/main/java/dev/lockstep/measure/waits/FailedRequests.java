@@ -45,9 +45,14 @@ final class FailedRequests {
 
     void failed(int client, AwaitedOperation request, long nowNanos, boolean isAbandoned) {
         boolean isTimeout = isAbandoned || nowNanos - request.startNanos > SECOND;
-        if (!limits.rejectsRequests() && !(isTimeout && limits.loss() > 0)) {
+        if (!limits.rejectsRequests() && !(isTimeout && mayTimeOutByChance())) {
             misses.add(new Miss(client, request.kind(), request.startNanos / SECOND, nowNanos / SECOND));
         }
+    }
+
+    /** A link model may have a long tail. */
+    private boolean mayTimeOutByChance() {
+        return limits.loss() > 0 || limits.worstCaseLimit().compareTo(limits.limit()) > 0;
     }
 
     /** Returns the violation, if any. The record of disturbances must be complete. */

@@ -150,7 +150,7 @@ public final class Service {
                 .findings(disturbances)
                 .map(found -> new Finding(
                         found.violation(),
-                        doubt == null && found.isWithinBound() ? "the protocol's own bound is longer" : doubt));
+                        doubt == null && found.isWithinBound() ? "the bound of the protocol or of the link model is longer" : doubt));
         Stream<Finding> failed = failures.violation(disturbances, this::isSupported).stream()
                 .map(violation -> new Finding(violation, doubt));
         return Stream.concat(starved, failed).toList();

@@ -34,13 +34,15 @@ final class Starvation {
     private final @Nullable Row[] rows;
     private final long[] servedNanos;
     private final List<LongWait> longWaits = new ArrayList<>();
+    private long firstServedNanos = Long.MAX_VALUE;
 
     /**
      * A wait that may be too long.
      *
      * @param isBlocked whether the client had no other success meanwhile
+     * @param isFirst whether the wait began before the first success of the group
      */
-    private record LongWait(SentRequest first, long lastSentNanos, long untilNanos, boolean isBlocked) {}
+    private record LongWait(SentRequest first, long lastSentNanos, long untilNanos, boolean isBlocked, boolean isFirst) {}
 
     /** A violation, which proves nothing if it is within the protocol's own bound. */
     record Finding(InvariantViolation violation, boolean isWithinBound) {}
@@ -79,7 +81,7 @@ final class Starvation {
             if (first != null && last != null && untilNanos(nowNanos) - first.startNanos > shortestLimitNanos) {
                 boolean isBlocked = servedNanos[client - firstClient] <= last.startNanos;
                 longWaits.add(
-                        new LongWait(new SentRequest(client, first), last.startNanos, untilNanos(nowNanos), isBlocked));
+                        new LongWait(new SentRequest(client, first), last.startNanos, untilNanos(nowNanos), isBlocked, first.startNanos < firstServedNanos));
             }
         }
 
@@ -104,6 +106,7 @@ final class Starvation {
     void succeeded(int client, AwaitedOperation request, long nowNanos) {
         rowOf(client, request).end(nowNanos);
         servedNanos[client - firstClient] = nowNanos;
+        firstServedNanos = Math.min(firstServedNanos, nowNanos);
     }
 
     void failed(int client, AwaitedOperation request, long nowNanos) {
@@ -180,7 +183,7 @@ final class Starvation {
         long nanos = untilNanos - fromNanos - 2 * disturbances.disturbedNanos(client, fromNanos, untilNanos);
         Duration limit = limits.chosenLimit().orElseGet(limits::limit);
         // a derived limit is long enough for the start-up
-        long startUpNanos = limits.chosenLimit().isPresent()
+        long startUpNanos = wait.isFirst && limits.chosenLimit().isPresent()
                 ? Math.max(0, limits.reactionTime().toNanos() - fromNanos)
                 : 0;
         if (nanos - startUpNanos <= limit.toNanos()) {

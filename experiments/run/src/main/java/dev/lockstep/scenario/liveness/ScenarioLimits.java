@@ -43,6 +43,7 @@ public final class ScenarioLimits implements ProgressLimits {
 
     // lazy, because they sample distributions, which most runs never need
     private final Supplier<Timeouts> timeouts;
+    private final Supplier<Timeouts> worstCase;
     private final Supplier<Double> loss;
 
     /**
@@ -56,13 +57,21 @@ public final class ScenarioLimits implements ProgressLimits {
         this.settling = settling;
         this.declared = OperationKinds.declared(deployment.protocol(), deployment.options());
         this.rejectsRequests = deployment.rejectsRequests();
-        this.timeouts = Suppliers.memoize(() -> new Timeouts(scenario, deployment));
+        this.timeouts = Suppliers.memoize(() -> new Timeouts(scenario, deployment, Environment.withSampledModel(scenario)));
+        this.worstCase = scenario.network().model() == null
+                ? timeouts
+                : Suppliers.memoize(() -> new Timeouts(scenario, deployment, new Environment(scenario)));
         this.loss = Suppliers.memoize(() -> Environment.loss(scenario.network()));
     }
 
     @Override
     public Duration limit() {
         return timeouts.get().limit;
+    }
+
+    @Override
+    public Duration worstCaseLimit() {
+        return Comparators.max(limit(), worstCase.get().limit);
     }
 
     @Override
@@ -75,7 +84,7 @@ public final class ScenarioLimits implements ProgressLimits {
     public Duration recoveryBound(Duration since) {
         try {
             Duration bound = deployment.livenessBound(
-                    new Synchrony(since, timeouts.get().environment.hop()));
+                    new Synchrony(since, worstCase.get().environment.hop()));
             return bound == null ? Duration.ZERO : TimeBounds.saturated(bound);
         } catch (IllegalArgumentException noBoundWithTheseOptions) {
             return Duration.ZERO;
@@ -143,7 +152,7 @@ public final class ScenarioLimits implements ProgressLimits {
         if (deployment
                 .giveUpAfter()
                 .filter(limit -> limit.dividedBy(HOPS_PER_OPERATION)
-                                .compareTo(timeouts.get().environment.hop())
+                                .compareTo(worstCase.get().environment.hop())
                         < 0)
                 .isPresent()) {
             return deployment.giveUpOption() + " is shorter than an operation may take on this network";
@@ -173,9 +182,9 @@ public final class ScenarioLimits implements ProgressLimits {
         final Duration reaction;
         final Duration limit;
 
-        Timeouts(Scenario scenario, Deployment<?> deployment) {
+        Timeouts(Scenario scenario, Deployment<?> deployment, Environment environment) {
             Duration watchdog = Objects.requireNonNullElse(scenario.checks().watchdog(), Duration.ZERO);
-            environment = new Environment(scenario);
+            this.environment = environment;
             Duration round = longestTimeout(scenario, deployment, watchdog).plus(environment.hop());
             reaction = Comparators.max(MIN_REACTION, round.multipliedBy(ROUNDS_TO_REACT));
             double seconds =
