@@ -208,6 +208,7 @@ class ReplicationKitTest {
     void aMinorityOfTheVotersOwesNothingWithTheSpares() {
         RunResult result = run(
                 "faults: [{crash: {node: 0, at: 1s}}, {crash: {node: 2, at: 1s}}]",
+                "faultModel: {inMemory: [0-4]}",
                 "checks: {watchdog: 8s, liveness: {from: 2s, within: 8s}}");
 
         assertPassedExcept(result, "linearizability", "progress", "liveness");

@@ -84,6 +84,10 @@ final class LastingFaults {
         return open.isEmpty() && ended.isEmpty() && byzantine.isEmpty() && down.isEmpty();
     }
 
+    boolean isDown(int node) {
+        return down.get(node);
+    }
+
     boolean hasReplicaDown() {
         return !down.get(0, group.replicas()).isEmpty();
     }

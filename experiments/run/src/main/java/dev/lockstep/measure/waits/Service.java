@@ -192,7 +192,7 @@ public final class Service {
      */
     public @Nullable Probes beginCalmPhase(Consumer<SentRequest> sender) {
         BitSet owed = disturbances.owedClients();
-        Predicate<SentRequest> counts = request -> (owed.isEmpty() || owed.get(request.client()))
+        Predicate<SentRequest> counts = request -> (owed.isEmpty() ? !disturbances.isDown(request.client()) : owed.get(request.client()))
                 && !waits.isByzantine(request.client())
                 && isSupported(request);
         List<SentRequest> pending = waits.operations()
@@ -260,7 +260,9 @@ public final class Service {
         String doubt = disturbances.owedClients().isEmpty()
                 ? "faults that cannot heal are beyond the protocol's claims"
                 : disturbances.whyNothingIsOwed();
-        if (doubt == null && succeeded > 0 && probes.successes() == 0) {
+        if (doubt == null && succeeded == 0 && probes.hasQueues()) {
+            doubt = "no operation ever succeeded, so the nodes may be overloaded even without a load";
+        } else if (doubt == null && succeeded > 0 && probes.successes() == 0) {
             doubt = disturbances.load().whyBacklogIsUnknown(nowNanos);
         }
         return Optional.of(new Finding(violation, doubt));

@@ -68,14 +68,15 @@ class CheckLedgerTest {
                 "checks.watchdog=2s");
 
         assertThat(check(result, "linearizability").status()).isEqualTo(UNDECIDED);
-        assertThat(check(result, "progress").reason()).endsWith("no client could reach a quorum");
+        assertThat(check(result, "progress").reason()).startsWith("no operation succeeded");
     }
 
     @Test
-    void aRunThatEndsInAStallIsUndecidedBeforeTheWatchdogExpires() {
+    void aRunThatEndsInAStallPassesIfServiceReturns() {
         RunResult result = raft("faults=[{degrade: {at: 4s, delay: 1m}}]");
 
-        assertThat(result.verdict().text()).isEqualTo("no check failed, but UNDECIDED: progress");
+        assertThat(result.verdict().text()).isEqualTo("all checks held");
+        assertThat(check(result, "progress").reason()).contains("calm phase");
     }
 
     @Test
@@ -85,7 +86,7 @@ class CheckLedgerTest {
                 "faults=[{degrade: {at: 4s, from: [0, 1, 2], to: [0, 1, 2], delay: 1m}}]");
 
         assertThat(check(result, "progress").reason())
-                .startsWith("only reads succeeded at the end of the run, but it passes in a repeat");
+                .startsWith("the run ended in a wait");
     }
 
     @Test
@@ -98,23 +99,28 @@ class CheckLedgerTest {
     }
 
     @Test
-    void eachGroupThatNeverHadAQuorumIsUndecided() {
-        String second = LOST_QUORUM.formatted(3, 4).replace("2s", "0s");
+    void aGroupThatNeverHadAQuorumIsAskedInTheCalmPhase() {
+        RunResult result = twoGroups(LOST_QUORUM.formatted(3, 4).replace("2s", "0s"));
 
-        assertThat(twoGroups(second).undecided())
-                .extracting(Undecided::about)
-                .containsExactly("group 1, the period since 0s");
-        assertThat(twoGroups(LOST_QUORUM.formatted(0, 1) + ", " + second).undecided())
-                .hasSize(2);
+        assertThat(check(result, "progress").status()).isEqualTo(PASSED);
+        assertThat(check(result, "progress").reason()).contains("calm phase");
         assertThat(twoGroups(LOST_QUORUM.formatted(2, 5)).status()).isEqualTo(PASSED);
     }
 
     @Test
     void aHealthyGroupDoesNotHideOneThatIsStuck() {
-        RunResult result = twoGroups("{degrade: {at: 2s, from: [3, 4, 5], delay: 1m}}");
+        RunResult result = Runner.run(Scenario.fromYaml("""
+                protocol: neglectful-raft
+                groups: 2
+                nodes: 6
+                clients: 2
+                options: {victims: ALL, from: 4s, groups: 2}
+                workload: {openLoop: {rate: 20}}
+                duration: 6s
+                """), 1);
 
         assertThat(check(result, "progress").status()).isEqualTo(FAILED);
-        assertThat(check(result, "progress").reason()).contains("group 1");
+        assertThat(check(result, "progress").reason()).contains("group 0");
     }
 
     @Test

@@ -1,5 +1,8 @@
 package dev.lockstep.scenario.checks;
 
+import dev.lockstep.scenario.ProgressListener;
+import dev.lockstep.scenario.Run;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.scenario.RunResult;
@@ -18,14 +21,18 @@ class OwedProgressTest {
             "administration=[{at: 2s, action: {removeServer: {server: 4}}}, {at: 4s, action: {removeServer: {server: 3}}}]";
 
     private static RunResult run(String... changes) {
+        return Runner.run(scenario(changes), 1);
+    }
+
+    private static Scenario scenario(String... changes) {
         String base =
                 "{protocol: raft, nodes: 3, clients: 1, workload: {openLoop: {rate: 5}}, checks: {watchdog: 10s}, duration: 30s}";
-        return Runner.run(ScenarioTree.parse(base).with(List.of(changes)).bind(), 1);
+        return ScenarioTree.parse(base).with(List.of(changes)).bind();
     }
 
     private static void assertNothingIsOwed(RunResult result) {
         Verdicts.assertPassed(result);
-        assertThat(result.checks().toString()).contains("current voters", "faults healed");
+        assertThat(result.checks().toString()).contains("service returned in the calm phase");
     }
 
     @Test
@@ -49,11 +56,15 @@ class OwedProgressTest {
         Verdicts.assertPassed(
                 run("nodes=5", TWO_REMOVALS, "faults=[" + crashes + "]", "checks.liveness={from: 8s, within: 15s}"));
 
-        RunResult stalled = run(
-                "nodes=5",
-                TWO_REMOVALS,
-                "faults=[" + crashes + ", {dropMessages: {type: AppendEntries, at: 9s, share: 0.999999}}]");
-        assertThat(stalled.violations()).singleElement().asString().contains("no progress since");
+        // service is owed in spite of the crashes, so the calm phase leaves them
+        Run lateCrash = Runner.prepare(
+                scenario("nodes=5", TWO_REMOVALS, "faults=[{crash: {node: [3, 4], at: 8s}}, {crash: {node: leader, at: 28s}}]",
+                        "options={electionTimeoutMin: 2s, electionTimeoutMax: 3s}"), 1);
+        RunResult result = lateCrash.execute(ProgressListener.NONE);
+
+        Verdicts.assertPassed(result);
+        assertThat(lateCrash.dispatchedEvents()).isGreaterThan(result.events());
+        assertThat(lateCrash.simulation().isUp(4)).isFalse();
     }
 
     @Test
