@@ -43,26 +43,17 @@ class CapsuleTest {
     @TempDir
     private Path folder;
 
-    /** A quorum is up and connected, but nothing arrives any more: the watchdog must bark. */
-    private static final Scenario DOOMED = Scenario.builder("raft")
+    /** A quorum is up and connected, but the clients stop sending requests. */
+    private static final Scenario DOOMED = Scenario.builder("neglectful-raft")
             .name("doomed")
+.set("options.victims", "ALL").set("options.from", "36s")
             .nodes(3)
             .clients(2)
             .workload(new OpenLoop(Arrivals.POISSON, 50, Duration.ofSeconds(1), null, OperationMix.defaults()))
             .duration(DurationText.parse("1m"))
             .randomFaults(FaultIntensity.defaults())
             .faults(FaultPlan.of(
-                    new NodeFault.Crash(NodeTarget.role("leader"), DurationText.parse("31s"), null, DiskFate.KEEP),
-                    new LinkFault.Degrade(
-                            DurationText.parse("36s"),
-                            null,
-                            List.of(),
-                            List.of(),
-                            DurationDistribution.ZERO,
-                            1,
-                            0,
-                            0,
-                            0)))
+                    new NodeFault.Crash(NodeTarget.role("leader"), DurationText.parse("31s"), null, DiskFate.KEEP)))
             .checks(new Checks(true, Duration.ofSeconds(8), null, false))
             .build();
 

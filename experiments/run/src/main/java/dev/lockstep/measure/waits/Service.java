@@ -257,7 +257,7 @@ public final class Service {
                                 + failure.symptom())
                 .rule(failure.rule())
                 .nodes(failure.request().client());
-        String doubt = disturbances.owedClients().isEmpty()
+        String doubt = disturbances.staysBeyondClaims()
                 ? "faults that cannot heal are beyond the protocol's claims"
                 : disturbances.whyNothingIsOwed();
         if (doubt == null && succeeded == 0 && probes.hasQueues()) {
