@@ -1,24 +1,23 @@
 package dev.lockstep.canary;
 
-import java.util.ArrayList;
-import java.util.Collections;
-import org.junit.jupiter.api.DynamicTest;
-import java.util.List;
-import java.util.Random;
-import dev.lockstep.scenario.RunResult;
-import dev.lockstep.scenario.Runner;
-import dev.lockstep.sampling.SampleSize;
-import dev.lockstep.scenario.ScenarioTree;
-import com.google.common.base.Splitter;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.TestFactory;
-import dev.lockstep.scenario.Verdicts;
-import dev.lockstep.scenario.Violation;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import com.google.common.base.Splitter;
+import dev.lockstep.sampling.SampleSize;
+import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.scenario.Verdicts;
+import dev.lockstep.scenario.Violation;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
 
 /** With the default checks, ordinary runs of correct protocols pass, and every lasting defect fails. */
 @Tag("slow")
@@ -27,7 +26,8 @@ class DecidedRunsTest {
 
     private static final boolean IS_COMPLETE = "all".equals(System.getProperty("canary"));
 
-    private static final String CLUSTER = "{nodes: 4, clients: 4, workload: {openLoop: {rate: 50}}, duration: 20s, protocol: ";
+    private static final String CLUSTER =
+            "{nodes: 4, clients: 4, workload: {openLoop: {rate: 50}}, duration: 20s, protocol: ";
 
     /** What users do to a cluster: overload, loss, faults and groups. Most faults are still active at the end. */
     private static final List<String> CONDITIONS = List.of(

@@ -1,7 +1,5 @@
 package dev.lockstep.groups;
 
-import dev.lockstep.scenario.CheckStatus;
-
 import static dev.lockstep.scenario.Verdicts.assertPassedExcept;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -12,6 +10,7 @@ import dev.lockstep.fault.MachineTargets;
 import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.host.Observer;
+import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.FaultWindow;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;

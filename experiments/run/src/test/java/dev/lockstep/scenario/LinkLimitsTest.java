@@ -1,7 +1,6 @@
 package dev.lockstep.scenario;
 
 import static dev.lockstep.scenario.Verdicts.assertPassed;
-import static dev.lockstep.scenario.Verdicts.assertPassedExcept;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

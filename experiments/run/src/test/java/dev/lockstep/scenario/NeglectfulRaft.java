@@ -9,11 +9,13 @@ import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.FlowControlled;
 import dev.lockstep.protocol.Invoke;
 import dev.lockstep.protocol.KeyValueOperation;
+import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.protocol.LivenessRule;
 import dev.lockstep.protocol.OperationKind;
 import dev.lockstep.protocol.PermanentFault;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.protocol.QuorumRule;
+import dev.lockstep.protocol.Roles;
 import dev.lockstep.protocol.SingleRequestBound;
 import dev.lockstep.protocol.Synchrony;
 import dev.lockstep.raft.RaftAction;
@@ -84,6 +86,16 @@ public final class NeglectfulRaft implements Protocol<NeglectfulRaft.Options>, S
     @Override
     public Node client(Options options, Cluster cluster, NodeContext context) {
         return new Client(raft.client(options.raft, cluster, context), options, context.id() == cluster.size() - 1);
+    }
+
+    @Override
+    public Roles roles(Options options, Cluster cluster) {
+        return raft.roles(options.raft, cluster);
+    }
+
+    @Override
+    public RaftAction randomAction(Options options, Cluster cluster, KeyedDraw draw) {
+        return raft.randomAction(options.raft, cluster, draw);
     }
 
     @Override

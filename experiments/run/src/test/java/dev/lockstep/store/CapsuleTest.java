@@ -6,13 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.fault.FaultIntensity;
 import dev.lockstep.fault.FaultPlan;
-import dev.lockstep.fault.LinkFault;
 import dev.lockstep.fault.NodeFault;
 import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.host.DiskFate;
@@ -46,7 +44,8 @@ class CapsuleTest {
     /** A quorum is up and connected, but the clients stop sending requests. */
     private static final Scenario DOOMED = Scenario.builder("neglectful-raft")
             .name("doomed")
-.set("options.victims", "ALL").set("options.from", "36s")
+            .set("options.victims", "ALL")
+            .set("options.from", "36s")
             .nodes(3)
             .clients(2)
             .workload(new OpenLoop(Arrivals.POISSON, 50, Duration.ofSeconds(1), null, OperationMix.defaults()))

@@ -3,7 +3,7 @@ package dev.lockstep.shrink;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.scenario.ScenarioBuilder;
+import dev.lockstep.scenario.ScenarioEditor;
 import dev.lockstep.scenario.ScheduledAction;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -38,7 +38,7 @@ class GroupSimplifierTest {
     @Test
     void theFirstGroupsKeepTheirMachines() {
         List<Scenario> candidates =
-                simplifier.fewerGroups().map(ScenarioBuilder::build).toList();
+                simplifier.fewerGroups().map(ScenarioEditor::build).toList();
 
         assertThat(candidates.getLast().faults())
                 .hasToString("crash machine 4 at 1s\npause machine of leader of group 1 at 2s");

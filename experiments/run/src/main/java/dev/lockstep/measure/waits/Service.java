@@ -150,7 +150,9 @@ public final class Service {
                 .findings(disturbances)
                 .map(found -> new Finding(
                         found.violation(),
-                        doubt == null && found.isWithinBound() ? "the bound of the protocol or of the link model is longer" : doubt));
+                        doubt == null && found.isWithinBound()
+                                ? "the bound of the protocol or of the link model is longer"
+                                : doubt));
         Stream<Finding> failed = failures.violation(disturbances, this::isSupported).stream()
                 .map(violation -> new Finding(violation, doubt));
         return Stream.concat(starved, failed).toList();
@@ -192,9 +194,10 @@ public final class Service {
      */
     public @Nullable Probes beginCalmPhase(Consumer<SentRequest> sender) {
         BitSet owed = disturbances.owedClients();
-        Predicate<SentRequest> counts = request -> (owed.isEmpty() ? !disturbances.isDown(request.client()) : owed.get(request.client()))
-                && !waits.isByzantine(request.client())
-                && isSupported(request);
+        Predicate<SentRequest> counts =
+                request -> (owed.isEmpty() ? !disturbances.isDown(request.client()) : owed.get(request.client()))
+                        && !waits.isByzantine(request.client())
+                        && isSupported(request);
         List<SentRequest> pending = waits.operations()
                 .map(request -> new SentRequest(request.client(), request))
                 .filter(counts)

@@ -42,7 +42,8 @@ final class Starvation {
      * @param isBlocked whether the client had no other success meanwhile
      * @param isFirst whether the wait began before the first success of the group
      */
-    private record LongWait(SentRequest first, long lastSentNanos, long untilNanos, boolean isBlocked, boolean isFirst) {}
+    private record LongWait(
+            SentRequest first, long lastSentNanos, long untilNanos, boolean isBlocked, boolean isFirst) {}
 
     /** A violation, which proves nothing if it is within the protocol's own bound. */
     record Finding(InvariantViolation violation, boolean isWithinBound) {}
@@ -80,8 +81,12 @@ final class Starvation {
         void recordIfLong(long nowNanos) {
             if (first != null && last != null && untilNanos(nowNanos) - first.startNanos > shortestLimitNanos) {
                 boolean isBlocked = servedNanos[client - firstClient] <= last.startNanos;
-                longWaits.add(
-                        new LongWait(new SentRequest(client, first), last.startNanos, untilNanos(nowNanos), isBlocked, first.startNanos < firstServedNanos));
+                longWaits.add(new LongWait(
+                        new SentRequest(client, first),
+                        last.startNanos,
+                        untilNanos(nowNanos),
+                        isBlocked,
+                        first.startNanos < firstServedNanos));
             }
         }
 

@@ -57,7 +57,8 @@ public final class ScenarioLimits implements ProgressLimits {
         this.settling = settling;
         this.declared = OperationKinds.declared(deployment.protocol(), deployment.options());
         this.rejectsRequests = deployment.rejectsRequests();
-        this.timeouts = Suppliers.memoize(() -> new Timeouts(scenario, deployment, Environment.withSampledModel(scenario)));
+        this.timeouts =
+                Suppliers.memoize(() -> new Timeouts(scenario, deployment, Environment.withSampledModel(scenario)));
         this.worstCase = scenario.network().model() == null
                 ? timeouts
                 : Suppliers.memoize(() -> new Timeouts(scenario, deployment, new Environment(scenario)));

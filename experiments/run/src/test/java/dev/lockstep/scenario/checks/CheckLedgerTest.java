@@ -85,8 +85,7 @@ class CheckLedgerTest {
                 "options.reads.mode=LOCAL_STALE",
                 "faults=[{degrade: {at: 4s, from: [0, 1, 2], to: [0, 1, 2], delay: 1m}}]");
 
-        assertThat(check(result, "progress").reason())
-                .startsWith("the run ended in a wait");
+        assertThat(check(result, "progress").reason()).startsWith("the run ended in a wait");
     }
 
     @Test

@@ -1,10 +1,9 @@
 package dev.lockstep.scenario.checks;
 
-import dev.lockstep.scenario.ProgressListener;
-import dev.lockstep.scenario.Run;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.scenario.ProgressListener;
+import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
@@ -58,8 +57,12 @@ class OwedProgressTest {
 
         // service is owed in spite of the crashes, so the calm phase leaves them
         Run lateCrash = Runner.prepare(
-                scenario("nodes=5", TWO_REMOVALS, "faults=[{crash: {node: [3, 4], at: 8s}}, {crash: {node: leader, at: 28s}}]",
-                        "options={electionTimeoutMin: 2s, electionTimeoutMax: 3s}"), 1);
+                scenario(
+                        "nodes=5",
+                        TWO_REMOVALS,
+                        "faults=[{crash: {node: [3, 4], at: 8s}}, {crash: {node: leader, at: 28s}}]",
+                        "options={electionTimeoutMin: 2s, electionTimeoutMax: 3s}"),
+                1);
         RunResult result = lateCrash.execute(ProgressListener.NONE);
 
         Verdicts.assertPassed(result);
