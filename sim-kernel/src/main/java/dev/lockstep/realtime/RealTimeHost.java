@@ -2,8 +2,6 @@ package dev.lockstep.realtime;
 
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
-import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.Maps;
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.host.DiskModel;
 import dev.lockstep.host.Host;
@@ -20,12 +18,12 @@ import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.realtime.NodeThreads.WorkerGroup;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.SortedMap;
 import java.util.concurrent.Executor;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,12 +64,7 @@ public final class RealTimeHost implements Host, AutoCloseable {
     /** Null unless an epilogue has begun, which no count includes. */
     private @Nullable Counts atEnd;
 
-    private record Counts(
-            Traffic traffic,
-            long windowDrops,
-            long inboxDrops,
-            Lateness lateness,
-            List<ImmutableMap<CpuWork, Long>> work) {}
+    private record Counts(Traffic traffic, long windowDrops, long inboxDrops, Lateness lateness, List<long[]> work) {}
 
     /** What may follow a run that has reached its end. Its nodes keep running, but nothing is measured. */
     @Internal
@@ -302,7 +295,7 @@ public final class RealTimeHost implements Host, AutoCloseable {
     public long work(int node, CpuWork kind) {
         confinement.requireAccess();
         NodeHandle handle = handle(node);
-        return atEnd == null ? handle.work(kind) : atEnd.work.get(node).getOrDefault(kind, 0L);
+        return atEnd == null ? handle.work(kind) : atEnd.work.get(node)[kind.ordinal()];
     }
 
     @Override
@@ -505,7 +498,9 @@ public final class RealTimeHost implements Host, AutoCloseable {
                 router.drops(Inbox.Admission.FULL_INBOX),
                 lateness(),
                 handles.stream()
-                        .map(handle -> Maps.toMap(EnumSet.allOf(CpuWork.class), handle::work))
+                        .map(handle -> Stream.of(CpuWork.values())
+                                .mapToLong(handle::work)
+                                .toArray())
                         .toList());
     }
 

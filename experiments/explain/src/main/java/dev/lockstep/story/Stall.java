@@ -42,8 +42,10 @@ record Stall(Violation violation, long stoppedNanos, List<Integer> nodes) {
                                 .boxed())
                 .distinct()
                 .toList();
-        long stoppedNanos = Optional.ofNullable(facts.occurredNanos())
-                .or(() -> invocation(facts, log).map(ObservedEvent::timeNanos))
+        // a starved client is reported with the end of its wait
+        long stoppedNanos = invocation(facts, log)
+                .map(ObservedEvent::timeNanos)
+                .or(() -> Optional.ofNullable(facts.occurredNanos()))
                 .or(() -> lastProgress(facts.nodes().isEmpty() ? nodes : facts.nodes(), log))
                 .orElse(violation.timeNanos());
         return Optional.of(new Stall(violation, stoppedNanos, nodes));

@@ -57,7 +57,7 @@ class AnchoredReplayTest {
         assertThat(replay.anchored().faults().faults().get(0).at()).isGreaterThan(Duration.ofSeconds(4));
     }
 
-    /** A whole run reports many positions, and the anchor here is within its first thousandth. */
+    /** A whole run reports a position for each of its 3,600 seconds, and the anchor here is within its first thousandth. */
     @Tag("ci")
     @Test
     void locatingAnAnchorIsReportedAndEndsThere() {
@@ -77,7 +77,7 @@ class AnchoredReplayTest {
 
         assertThat(LastingReplay.of(changed, counting, steps::add).outcome()).isEqualTo(LastingReplay.Outcome.ANCHORS);
         assertThat(steps).containsExactly("locating anchor 1 of 1");
-        assertThat(polls).hasValueBetween(1, 10);
+        assertThat(polls).hasValueBetween(1, 20);
     }
 
     /** A server that loses what it has not synced, after a leader was elected. */

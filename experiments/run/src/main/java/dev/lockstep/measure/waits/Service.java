@@ -35,6 +35,7 @@ public final class Service {
     private static final int RECENT = Probes.MIN_IN_A_ROW;
     private static final int FAILED = RECENT / 2;
     private static final int PENDING = RECENT / 2;
+    private static final int QUEUE_WAITS_PER_REACTION = 10;
     private static final long NEVER = Long.MAX_VALUE;
 
     private final Cluster group;
@@ -58,6 +59,8 @@ public final class Service {
     private long invoked;
     private long succeeded;
     private long latestServedSentNanos;
+    private long latestServedNanos;
+    private long latestLatencyNanos;
     private long endNanos;
 
     /** A violation, with the reason why it proves no bug, if there is one. */
@@ -111,6 +114,8 @@ public final class Service {
             succeeded++;
             firstServedNanos[index] = Math.min(firstServedNanos[index], nowNanos);
             latestServedSentNanos = Math.max(latestServedSentNanos, request.startNanos);
+            latestLatencyNanos = nowNanos - request.startNanos;
+            latestServedNanos = nowNanos;
             servedSeconds.set((int) (nowNanos / SECOND));
             starvation.succeeded(client, request, nowNanos);
             OperationKind kind = request.kind();
@@ -120,11 +125,25 @@ public final class Service {
         } else {
             starvation.failed(client, request, nowNanos);
             latestFailed.add(new SentRequest(client, request));
+            if (wasQueued(request, nowNanos)) {
+                disturbances.disturb(request.startNanos, nowNanos);
+            }
             // a failure before the client's first success belongs to the start-up
             if (request.startNanos >= firstServedNanos[index]) {
                 failures.failed(client, request, nowNanos, completion instanceof ClientEvent.Abandoned);
             }
         }
+    }
+
+    /**
+     * Returns whether a request has failed in a queue that no resource shows, such as that of a connection pool: another succeeded while it
+     * waited, after at least half as long, and that is long compared with the timeouts.
+     */
+    private boolean wasQueued(AwaitedOperation failed, long nowNanos) {
+        long waitedNanos = nowNanos - failed.startNanos;
+        return latestServedNanos > failed.startNanos
+                && 2 * latestLatencyNanos >= waitedNanos
+                && waitedNanos >= limits.reactionTime().toNanos() / QUEUE_WAITS_PER_REACTION;
     }
 
     /** A protocol that does not declare its operations may reject all of one kind, while it serves others. */
