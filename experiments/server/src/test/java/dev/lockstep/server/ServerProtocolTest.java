@@ -141,10 +141,12 @@ final class ServerProtocolTest {
     @Test
     void progressIsOwedExactlyWhileTheVotersHaveAQuorum() {
         // the toy server never replaces its primary
-        String[] noQuorum = {"options.voters=[0]", "faults=[{crash: {node: 0, at: 1s}}]", "duration=40s"};
+        String[] noQuorum = {
+            "options.voters=[0]", "faultModel.inMemory=[0]", "faults=[{crash: {node: 0, at: 1s}}]", "duration=40s"
+        };
         String[] quorum = {"options.voters=[2]", "faults=[{crash: {node: [0, 1], at: 1s}}]", "duration=40s"};
 
-        assertThat(check(Runner.run(toy(noQuorum), 1), "progress").reason()).contains("only options.voters=[0]");
+        assertThat(check(Runner.run(toy(noQuorum), 1), "progress").reason()).contains("faults that cannot heal");
         assertThat(violation(Runner.run(toy(quorum), 1)).invariant()).isEqualTo("progress");
     }
 

@@ -1,6 +1,7 @@
 package dev.lockstep.scenario.engine;
 
 import dev.lockstep.fault.FaultPlan;
+import dev.lockstep.fault.FaultType;
 import dev.lockstep.kernel.Checkpoint;
 import dev.lockstep.kernel.Simulation;
 import dev.lockstep.scenario.results.ResultCollector;
@@ -16,6 +17,16 @@ record EndOfRun(
         FaultPlan effectiveFaults,
         FaultPlan unwrappedFaults,
         ResultCollector collector) {
+
+    /** Returns a clause for a safety violation that may follow from a restart which the scenario does not list, or nothing. */
+    String restartAdvice() {
+        boolean hasPermanentCrash = effectiveFaults.faults().stream()
+                .anyMatch(
+                        fault -> FaultType.of(fault).nodeState() == FaultType.NodeState.DOWN && fault.window() == null);
+        return hasPermanentCrash
+                ? "; it restarts the crashed nodes that are needed, unless faultModel.inMemory lists them"
+                : "";
+    }
 
     static EndOfRun of(SimulatedRun run, Simulation simulation, ResultCollector collector) {
         return new EndOfRun(
