@@ -126,7 +126,7 @@ class ForwardingTest {
                     "(RaftInvariants|PbftInvariants|StreamedLinearizability).isDeferrable .*",
                     "its protocol allows deferred observers, which covers all parts"),
             new Exemption("ExcusedCheck.isDeferrable .*", "reads the simulation, whatever its delegate reads"),
-            new Exemption("SteppedRun.Described.describe .*", "exists to replace the description"),
+            new Exemption("Described.describe .*", "exists to replace the description"),
             new Exemption("WindowedStream.Packet\\..*", "has parts of several messages, and does not stand in for one"),
             new Exemption(
                     "(MessageRouter|VirtualTimeSender).HeldMessage\\..*",

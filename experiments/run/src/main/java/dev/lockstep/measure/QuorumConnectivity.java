@@ -127,40 +127,6 @@ public final class QuorumConnectivity {
         return linked.length() > replicas && quorum.isLedBy(leader, linked.get(0, replicas));
     }
 
-    /** Returns the clients that are linked to a replica that is linked to a quorum. Here a link must work in both directions. */
-    BitSet clientsWithQuorum(Quorum quorum) {
-        BitSet found = new BitSet();
-        BitSet others = new BitSet();
-        others.set(replicas, size);
-        others.andNot(down);
-        for (int node = down.nextClearBit(0);
-                node < replicas && !others.isEmpty();
-                node = down.nextClearBit(node + 1)) {
-            BitSet clients = linkedTo(node, others);
-            if (!clients.isEmpty()
-                    && quorum.isLedBy(node, linkedTo(node, sendersTo(node).get(0, replicas)))) {
-                found.or(clients);
-                others.andNot(clients);
-            }
-        }
-        return found;
-    }
-
-    /** Returns the clients that are linked to all replicas, provided that those are up and linked to each other. */
-    BitSet clientsWithAllReplicas() {
-        BitSet clients = new BitSet();
-        clients.set(replicas, size);
-        for (int node = 0; node < replicas && !isComplete(); node++) {
-            BitSet senders = sendersTo(node);
-            if (senders.nextClearBit(0) < replicas) {
-                return new BitSet();
-            }
-            clients.and(senders);
-            clients = linkedTo(node, clients);
-        }
-        return clients;
-    }
-
     private BitSet linkedTo(int node, BitSet peers) {
         BitSet linked = (BitSet) peers.clone();
         if (cuts == 0) {

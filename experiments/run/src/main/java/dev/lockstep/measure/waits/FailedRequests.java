@@ -1,5 +1,8 @@
 package dev.lockstep.measure.waits;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
+
 import static dev.lockstep.measure.waits.DisturbedTimes.SECOND;
 
 import com.google.common.collect.LinkedHashMultiset;
@@ -26,7 +29,7 @@ final class FailedRequests {
     private static final double ALLOWED_FRACTION = 0.01;
 
     private final ProgressLimits limits;
-    private final Multiset<Miss> misses = LinkedHashMultiset.create();
+    private final Map<Miss, Integer> misses = new LinkedHashMap<>();
     private int[] sentBySecond = new int[1];
 
     private record Miss(int client, @Nullable OperationKind kind, long sentSecond, long endedSecond) {}
@@ -46,7 +49,7 @@ final class FailedRequests {
     void failed(int client, AwaitedOperation request, long nowNanos, boolean isAbandoned) {
         boolean isTimeout = isAbandoned || nowNanos - request.startNanos > SECOND;
         if (!limits.rejectsRequests() && !(isTimeout && mayTimeOutByChance())) {
-            misses.add(new Miss(client, request.kind(), request.startNanos / SECOND, nowNanos / SECOND));
+            misses.merge(new Miss(client, request.kind(), request.startNanos / SECOND, nowNanos / SECOND), 1, Integer::sum);
         }
     }
 
@@ -57,10 +60,10 @@ final class FailedRequests {
 
     /** Returns the violation, if any. The record of disturbances must be complete. */
     Optional<InvariantViolation> violation(DisturbedTimes disturbances, Predicate<@Nullable OperationKind> counts) {
-        List<Multiset.Entry<Miss>> undisturbed = misses.entrySet().stream()
-                .filter(entry -> counts.test(entry.getElement().kind) && wasQuiet(entry.getElement(), disturbances))
+        List<Map.Entry<Miss, Integer>> undisturbed = misses.entrySet().stream()
+                .filter(entry -> counts.test(entry.getKey().kind) && wasQuiet(entry.getKey(), disturbances))
                 .toList();
-        long failed = undisturbed.stream().mapToLong(Multiset.Entry::getCount).sum();
+        long failed = undisturbed.stream().mapToLong(Map.Entry::getValue).sum();
         if (failed < MIN_FAILURES) {
             return Optional.empty();
         }
@@ -72,7 +75,7 @@ final class FailedRequests {
         if (failed <= allowed) {
             return Optional.empty();
         }
-        Miss first = undisturbed.getFirst().getElement();
+        Miss first = undisturbed.getFirst().getKey();
         String detail = String.format(
                 Locale.ROOT,
                 "%,d of %,d requests failed while nothing disturbed the cluster, the first at about %ds; a pass allows %,d",

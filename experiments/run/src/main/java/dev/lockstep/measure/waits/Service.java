@@ -47,6 +47,7 @@ public final class Service {
 
     private final Set<OperationKind> unsupported = EnumSet.noneOf(OperationKind.class);
     private final Set<OperationKind> servedKinds = EnumSet.noneOf(OperationKind.class);
+    private final Set<OperationKind> rejectedKinds = EnumSet.noneOf(OperationKind.class);
     private final BitSet servedSeconds = new BitSet();
     private final long[] firstServedNanos;
 
@@ -124,6 +125,10 @@ public final class Service {
             }
         } else {
             starvation.failed(client, request, nowNanos);
+            OperationKind kind = request.kind();
+            if (kind != null && completion instanceof ClientEvent.Failed) {
+                rejectedKinds.add(kind);
+            }
             latestFailed.add(new SentRequest(client, request));
             if (wasQueued(request, nowNanos)) {
                 disturbances.disturb(request.startNanos, nowNanos);
@@ -146,9 +151,9 @@ public final class Service {
                 && waitedNanos >= limits.reactionTime().toNanos() / QUEUE_WAITS_PER_REACTION;
     }
 
-    /** A protocol that does not declare its operations may reject all of one kind, while it serves others. */
+    /** A protocol that does not declare its operations may reject all of one kind, while it serves others. It may not ignore them. */
     private boolean isSupported(@Nullable OperationKind kind) {
-        return kind == null || servedKinds.contains(kind) || limits.supports(kind) != null || succeeded == 0;
+        return kind == null || servedKinds.contains(kind) || !rejectedKinds.contains(kind) || limits.supports(kind) != null || succeeded == 0;
     }
 
     private boolean isSupported(SentRequest request) {

@@ -270,7 +270,7 @@ final class PlanMutator {
         } else if (load instanceof Script script) {
             return new Script(script.operations().stream()
                     .map(operation ->
-                            (ScriptedOperation) RecordCopy.with(operation, "at", postponed(operation.at(), later)))
+                            RecordCopy.with(operation, "at", postponed(operation.at(), later)))
                     .toList());
         }
         return load;
