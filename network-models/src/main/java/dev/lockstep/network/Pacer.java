@@ -65,7 +65,7 @@ final class Pacer {
             } else {
                 // as late as possible, so that one event serves all small messages of a turn
                 long latestNanos = Math.min(endNanos, turnEndNanos - TURN_NANOS);
-                atNanos = awaited == null ? latestNanos : Math.min(latestNanos, awaited.await(from, nowNanos));
+                atNanos = awaited == null ? latestNanos : Math.min(latestNanos, awaited.wakeUpNanos(nowNanos));
                 return false;
             }
         }

@@ -2,7 +2,6 @@ package dev.lockstep.network;
 
 import dev.lockstep.data.BitRate;
 import dev.lockstep.protocol.Cluster;
-import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -10,10 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** What limits the rate at which nodes send: their NICs, and the active bandwidth faults. A {@link Pacer} applies them to a flow. */
 final class RateLimits {
 
-    /** A fault's limit that is busy for this long without a break may make timeouts expire. */
-    private static final long CONGESTED_NANOS = 10_000_000;
-
-    /** The longest sleep of a flow that waits for a fault's limit, and therefore the resolution of {@link #congested}. */
+    /** The longest sleep of a flow that waits for a fault's limit. */
     private static final long SLOT_NANOS = LinkRule.Limit.RELEASE_DELAY.toNanos();
 
     /** The default limit of netem. */
@@ -24,9 +20,6 @@ final class RateLimits {
     private final Bandwidth sizes;
     private final RuleIndex<Fault> index;
     private final Map<ActiveRule, Fault> active = new LinkedHashMap<>();
-
-    /** For each sender, the time slots in which it waited for a congested fault. Checks read it from other threads. */
-    private final Map<Integer, BitSet> congested = new LinkedHashMap<>();
 
     /**
      * Creates the limits without a fault.
@@ -92,20 +85,6 @@ final class RateLimits {
         return index.get(position);
     }
 
-    /** Returns when a node last waited for a congested limit, or 0. It reads only past slots, which no lane still changes. */
-    synchronized long lastCongestedNanos(int node, long nowNanos) {
-        BitSet slots = congested.get(node);
-        return slots == null ? 0 : (slots.previousSetBit(slotOf(nowNanos) - 1) + 1) * SLOT_NANOS;
-    }
-
-    private synchronized void markCongested(int node, long nowNanos) {
-        congested.computeIfAbsent(node, first -> new BitSet()).set(slotOf(nowNanos));
-    }
-
-    private static int slotOf(long timeNanos) {
-        return (int) Math.min(Integer.MAX_VALUE - 1, timeNanos / SLOT_NANOS);
-    }
-
     /** One active bandwidth fault, which limits each NIC separately. */
     final class Fault {
         private final BitRate rate;
@@ -129,11 +108,8 @@ final class RateLimits {
             return limitOf(node).reserve(bytes, nowNanos);
         }
 
-        /** Records that a node waits for this fault, and returns when it must look again whether the fault has ended. */
-        long await(int node, long nowNanos) {
-            if (limitOf(node).busyPeriodNanos() >= CONGESTED_NANOS) {
-                markCongested(node, nowNanos);
-            }
+        /** Returns when a flow that waits for this fault must look again whether the fault has ended. */
+        long wakeUpNanos(long nowNanos) {
             return Math.min(endNanos, nowNanos + SLOT_NANOS);
         }
 

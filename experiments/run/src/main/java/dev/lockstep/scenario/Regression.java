@@ -31,7 +31,6 @@ public final class Regression {
 
     private static final double LIGHT_LOAD_PER_SECOND = 1;
 
-    private final Violation violation;
     private final BiFunction<Scenario, List<CheckResult>, ViolatedCheck> checkIn;
     private final ProgressListener progress;
 
@@ -41,11 +40,7 @@ public final class Regression {
      * @param checkIn finds the check that had failed among the outcomes of a new run
      */
     @Internal
-    public Regression(
-            Violation violation,
-            BiFunction<Scenario, List<CheckResult>, ViolatedCheck> checkIn,
-            ProgressListener progress) {
-        this.violation = violation;
+    public Regression(BiFunction<Scenario, List<CheckResult>, ViolatedCheck> checkIn, ProgressListener progress) {
         this.checkIn = checkIn;
         this.progress = progress;
     }
@@ -90,7 +85,6 @@ public final class Regression {
         }
         Violation violation = new Violation(property, "", 0, 0, -1);
         return Judge.ofFix(new Regression(
-                        violation,
                         (rerun, outcomes) -> new ViolatedCheck(rerun, violation, checks, outcomes),
                         ProgressListener.NONE)
                 .whyNotShown(judged, run)

@@ -1,17 +1,14 @@
 package dev.lockstep.measure.waits;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
-
 import static dev.lockstep.measure.waits.DisturbedTimes.SECOND;
 
-import com.google.common.collect.LinkedHashMultiset;
-import com.google.common.collect.Multiset;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.protocol.OperationKind;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -49,7 +46,8 @@ final class FailedRequests {
     void failed(int client, AwaitedOperation request, long nowNanos, boolean isAbandoned) {
         boolean isTimeout = isAbandoned || nowNanos - request.startNanos > SECOND;
         if (!limits.rejectsRequests() && !(isTimeout && mayTimeOutByChance())) {
-            misses.merge(new Miss(client, request.kind(), request.startNanos / SECOND, nowNanos / SECOND), 1, Integer::sum);
+            misses.merge(
+                    new Miss(client, request.kind(), request.startNanos / SECOND, nowNanos / SECOND), 1, Integer::sum);
         }
     }
 

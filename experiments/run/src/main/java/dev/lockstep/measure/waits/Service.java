@@ -153,7 +153,11 @@ public final class Service {
 
     /** A protocol that does not declare its operations may reject all of one kind, while it serves others. It may not ignore them. */
     private boolean isSupported(@Nullable OperationKind kind) {
-        return kind == null || servedKinds.contains(kind) || !rejectedKinds.contains(kind) || limits.supports(kind) != null || succeeded == 0;
+        return kind == null
+                || servedKinds.contains(kind)
+                || !rejectedKinds.contains(kind)
+                || limits.supports(kind) != null
+                || succeeded == 0;
     }
 
     private boolean isSupported(SentRequest request) {

@@ -33,7 +33,6 @@ import dev.lockstep.workload.ClosedLoop;
 import dev.lockstep.workload.OpenLoop;
 import dev.lockstep.workload.Phases;
 import dev.lockstep.workload.Script;
-import dev.lockstep.workload.ScriptedOperation;
 import dev.lockstep.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -269,8 +268,7 @@ final class PlanMutator {
             return (Workload) (start.equals(load.start()) ? longer : RecordCopy.with(longer, "start", start));
         } else if (load instanceof Script script) {
             return new Script(script.operations().stream()
-                    .map(operation ->
-                            RecordCopy.with(operation, "at", postponed(operation.at(), later)))
+                    .map(operation -> RecordCopy.with(operation, "at", postponed(operation.at(), later)))
                     .toList());
         }
         return load;
