@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.cluster.TestCluster;
+import dev.lockstep.debug.Debugger;
 import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckStatus;
+import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Violation;
+import dev.lockstep.story.Recording;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -46,6 +49,27 @@ class UnservedClientsTest {
     }
 
     @Test
+    void theExplanationAndTheDebuggerShowTheCalmPhase() {
+        Scenario scenario = store(Defect.SILENT_TO_ONE_CLIENT, OPEN_LOOP).toBuilder()
+                .duration(SHORT)
+                .build();
+        Recording recording = Recording.of(scenario, 1, null, 1_000, ProgressListener.NONE);
+        Violation violation = recording.result().violations().getFirst();
+
+        assertThat(recording
+                        .event(recording.result().events() + 1)
+                        .orElseThrow()
+                        .toString())
+                .contains("the calm phase begins");
+        assertThat(recording.story(5).text()).contains("progress stopped at 0.", "client 4: ");
+        try (Debugger debugger = Debugger.of(scenario, 1)) {
+            debugger.toEvent(violation.event());
+            assertThat(debugger.isAtEnd()).isTrue();
+            assertThat(debugger.violation()).hasMessageContaining(violation.detail());
+        }
+    }
+
+    @Test
     void aStepTestFailsIfItsWorkloadIsNotServed() {
         TestCluster cluster = TestCluster.start(store(Defect.SILENT, OPEN_LOOP));
         cluster.runFor(Duration.ofSeconds(10));
@@ -56,6 +80,7 @@ class UnservedClientsTest {
     @Test
     void aStepTestThatDropsMessagesDoesNotBlameTheProtocol() {
         TestCluster cluster = TestCluster.start(store(Defect.NONE, OPEN_LOOP));
+        cluster.runFor(SHORT);
         cluster.messages().to(0).drop();
         cluster.runFor(Duration.ofMinutes(3));
 

@@ -4,7 +4,7 @@
  * <ul>
  *   <li>{@code CanaryMatrixTest}: a store with a total or partial {@code Defect} must fail. Undecided is not enough.
  *   <li>{@code NoFalseAlarmTest}: a correct protocol must not fail under overload, faults or long tails of delay.
- *   <li>{@code RepeatMatrixTest}: a defect that a fault or the end of the run hides must get the verdict of the repeat.
+ *   <li>{@code CalmPhaseMatrixTest}: a defect that a fault or the end of the run hides must get the verdict of the calm phase.
  *   <li>{@code GuestMatrixTest}: a server or library whose recovery or writes are defective must fail if it breaks its
  *       claim.
  *   <li>{@code LivenessMatrixTest}, in the module {@code run}: Raft that ignores or rejects some operations must not pass

@@ -41,7 +41,6 @@ class EarlyEndTest {
             end.observe(0, replica, new ReplicaEvent.Applied(appliedPositions[replica], 0, 0));
         }
         Run run = Runner.prepare(scenario, 1, List.of(end));
-        run.check(end.stopping(run));
-        return run.simulation().nowNanos() / 1e9;
+        return run.execute(end.stopping(run)).virtualSeconds();
     }
 }

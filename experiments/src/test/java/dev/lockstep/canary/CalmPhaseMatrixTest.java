@@ -14,10 +14,10 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The verdicts that only a repeat of the run can reach, at the entry points that simulate the given scenario to its end. */
+/** The verdicts that only the calm phase of a run can reach, at the entry points that simulate the given scenario to its end. */
 @Tag("slow")
 @Tag("canary")
-class RepeatMatrixTest {
+class CalmPhaseMatrixTest {
 
     private static final String UNUSED_REPLICA_DOWN = "crash: {node: 2, at: 1s}";
     private static final String SERVER_DOWN = "crash: {node: 0, at: 9s}";
@@ -53,7 +53,7 @@ class RepeatMatrixTest {
     }
 
     @Matrix.Factory
-    List<DynamicTest> aRepeatDecides() {
+    List<DynamicTest> theCalmPhaseDecides() {
         Matrix matrix = new Matrix();
         for (EntryPoint entry : EntryPoint.values()) {
             if (OF_ANY_RUN.contains(entry) || OF_FAILURES.contains(entry)) {
@@ -74,17 +74,12 @@ class RepeatMatrixTest {
                 report -> assertFails(report, "progress"));
         matrix.add(
                 entry,
-                "it fails for 8 s, which an outage hides",
-                () -> entry.test(subject(Defect.FAILS_FOR_A_WHILE, 2_000, "crash: {node: all, at: 2s, lasts: 8s}")),
+                "it fails a tenth of the requests, while an unused replica is down",
+                () -> entry.test(subject(Defect.FAILS_SOME, 0, UNUSED_REPLICA_DOWN)),
                 report -> assertFails(report, "progress"));
     }
 
     private void addOthers(Matrix matrix, EntryPoint entry) {
-        matrix.add(
-                entry,
-                "it fails a tenth of the requests, while an unused replica is down",
-                () -> entry.test(subject(Defect.FAILS_SOME, 0, UNUSED_REPLICA_DOWN)),
-                report -> assertThat(report.hasVerdict()).as(report.text()).isFalse());
         matrix.add(
                 entry,
                 "no defect, and the server stays down",
