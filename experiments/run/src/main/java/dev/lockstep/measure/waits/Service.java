@@ -60,6 +60,7 @@ public final class Service {
     private long invoked;
     private long succeeded;
     private long latestServedSentNanos;
+    private long groupServedNanos;
     private long latestServedNanos;
     private long latestLatencyNanos;
     private long endNanos;
@@ -112,7 +113,7 @@ public final class Service {
     private void ended(long nowNanos, int client, AwaitedOperation request, ProtocolEvent completion) {
         int index = client - group.replicas();
         if (completion instanceof ClientEvent.Succeeded) {
-            succeeded++;
+            groupServedNanos = succeeded++ == 0 ? nowNanos : groupServedNanos;
             firstServedNanos[index] = Math.min(firstServedNanos[index], nowNanos);
             latestServedSentNanos = Math.max(latestServedSentNanos, request.startNanos);
             latestLatencyNanos = nowNanos - request.startNanos;
@@ -133,8 +134,7 @@ public final class Service {
             if (wasQueued(request, nowNanos)) {
                 disturbances.disturb(request.startNanos, nowNanos);
             }
-            // a failure before the client's first success belongs to the start-up
-            if (request.startNanos >= firstServedNanos[index]) {
+            if (hasStartedUp(client, request.startNanos)) {
                 failures.failed(client, request, nowNanos, completion instanceof ClientEvent.Abandoned);
             }
         }
@@ -149,6 +149,13 @@ public final class Service {
         return latestServedNanos > failed.startNanos
                 && 2 * latestLatencyNanos >= waitedNanos
                 && waitedNanos >= limits.reactionTime().toNanos() / QUEUE_WAITS_PER_REACTION;
+    }
+
+    /** The start-up ends with a client's first success, and at the latest one limit after the first of its group. */
+    private boolean hasStartedUp(int client, long timeNanos) {
+        return timeNanos >= firstServedNanos[client - group.replicas()]
+                || (succeeded > 0
+                        && timeNanos - groupServedNanos >= limits.limit().toNanos());
     }
 
     /** A protocol that does not declare its operations may reject all of one kind, while it serves others. It may not ignore them. */
@@ -196,7 +203,7 @@ public final class Service {
     /** Returns whether no request failed, and the pending ones form a queue that was still being served in order. */
     public boolean endsInQueue() {
         return latestFailed.isEmpty()
-                && servedSeconds.length() >= endNanos / SECOND
+                && endNanos - latestServedNanos <= Math.min(SECOND, endNanos / 10)
                 && succeeded > 0
                 && oldestPendingNanos() >= latestServedSentNanos - SECOND;
     }
@@ -265,7 +272,7 @@ public final class Service {
     private boolean isOwedAnAnswer(SentRequest request) {
         long sentNanos = request.sentNanos();
         return disturbances.answersEverything()
-                || (sentNanos >= firstServedNanos[request.client() - group.replicas()]
+                || (hasStartedUp(request.client(), sentNanos)
                         && limits.loss() == 0
                         && disturbances.wasQuiet(
                                 request.client(),

@@ -39,11 +39,17 @@ final class Starvation {
     /**
      * A wait that may be too long.
      *
-     * @param isBlocked whether the client had no other success meanwhile
+     * @param idleNanos the long gaps between its requests
+     * @param isBlocked whether the client neither had another success meanwhile, nor sent a request after such a gap
      * @param isFirst whether the wait began before the first success of the group
      */
     private record LongWait(
-            SentRequest first, long lastSentNanos, long untilNanos, boolean isBlocked, boolean isFirst) {}
+            SentRequest first,
+            long lastSentNanos,
+            long untilNanos,
+            long idleNanos,
+            boolean isBlocked,
+            boolean isFirst) {}
 
     /** A violation, which proves nothing if it is within the protocol's own bound. */
     record Finding(InvariantViolation violation, boolean isWithinBound) {}
@@ -69,6 +75,7 @@ final class Starvation {
 
         int pending;
         long failedNanos;
+        long idleNanos;
 
         Row(int client) {
             this.client = client;
@@ -80,11 +87,12 @@ final class Starvation {
 
         void recordIfLong(long nowNanos) {
             if (first != null && last != null && untilNanos(nowNanos) - first.startNanos > shortestLimitNanos) {
-                boolean isBlocked = servedNanos[client - firstClient] <= last.startNanos;
+                boolean isBlocked = idleNanos == 0 && servedNanos[client - firstClient] <= last.startNanos;
                 longWaits.add(new LongWait(
                         new SentRequest(client, first),
                         last.startNanos,
                         untilNanos(nowNanos),
+                        idleNanos,
                         isBlocked,
                         first.startNanos < firstServedNanos));
             }
@@ -95,6 +103,7 @@ final class Starvation {
             first = null;
             last = null;
             pending = 0;
+            idleNanos = 0;
         }
     }
 
@@ -102,6 +111,8 @@ final class Starvation {
         Row row = rowOf(client, request);
         if (row.first != null && row.pending == 0 && request.startNanos - row.failedNanos > IDLE_NANOS) {
             row.end(request.startNanos);
+        } else if (row.last != null && request.startNanos - row.last.startNanos > IDLE_NANOS && row.pending > 0) {
+            row.idleNanos += request.startNanos - row.last.startNanos;
         }
         row.first = row.first == null ? request : row.first;
         row.last = request;
@@ -185,7 +196,10 @@ final class Starvation {
                 || (wait.isBlocked && disturbances.claimsTolerance())
                 || (limits.loss() == 0 && disturbances.wasQuiet(client, fromNanos, wait.untilNanos));
         long untilNanos = isAnswerOwed ? wait.untilNanos : wait.lastSentNanos;
-        long nanos = untilNanos - fromNanos - 2 * disturbances.disturbedNanos(client, fromNanos, untilNanos);
+        long nanos = untilNanos
+                - fromNanos
+                - (isAnswerOwed ? 0 : wait.idleNanos)
+                - 2 * disturbances.disturbedNanos(client, fromNanos, untilNanos);
         Duration limit = limits.chosenLimit().orElseGet(limits::limit);
         // a derived limit is long enough for the start-up
         long startUpNanos = wait.isFirst && limits.chosenLimit().isPresent()

@@ -91,6 +91,9 @@ public final class RunLoad implements Observer {
         if (hops != null) {
             hops.sample(timeNanos);
         }
+        if (run.isStepped()) {
+            sample(); // a step test has no driver
+        }
     }
 
     /** Returns the time between two samples of the driver. */

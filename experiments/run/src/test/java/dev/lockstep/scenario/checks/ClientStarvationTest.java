@@ -126,6 +126,16 @@ class ClientStarvationTest {
     }
 
     @Test
+    void aClientThatIsIdleAfterALostRequestIsNotStarved() {
+        CheckResult check = progress(
+                "network.ordering=DATAGRAM",
+                "faults=[isolate: {node: 3, at: 1s, lasts: 1s}]",
+                "workload={script: [{at: 1500ms, client: 0, kind: GET}, {at: 19s, client: 0, kind: GET}]}");
+
+        assertThat(check.status()).isEqualTo(CheckStatus.PASSED);
+    }
+
+    @Test
     void aRequestThatAFaultHasLostMustNotBlockAClientOfAProtocolThatToleratesFaults() {
         String[] changes = {
             "network.ordering=DATAGRAM",
