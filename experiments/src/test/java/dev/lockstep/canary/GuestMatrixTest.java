@@ -133,9 +133,8 @@ class GuestMatrixTest {
         });
     }
 
-    /** A workload that stops cannot be prolonged. */
     @ParameterizedTest
-    @CsvSource({"start: 1s, fails with duration=25.5s", "stop: 9s, no put ever succeeded"})
+    @CsvSource({"start: 1s, requests failed while", "stop: 9s, requests failed while"})
     void theCapsuleOfAServerWhoseWritesThrowReplays(String period, String message) throws Exception {
         String fields =
                 cluster(GuestHost.SERVER, 1) + "duration: 15s\nworkload: {openLoop: {rate: 10, " + period + "}}";
@@ -261,20 +260,19 @@ class GuestMatrixTest {
     /**
      * Returns the verdicts on failing writes.
      *
-     * @param isLimitUnreachable whether the progress limit never expires: a run in real time is not prolonged
+     * @param isLimitUnreachable whether the progress limit may never expire, because the calm phase in real time is short
      */
     private static Set<CheckStatus> verdicts(
             Victims victims, Failure failure, int seconds, boolean isLimitUnreachable) {
         boolean isShort = seconds < 8;
         if (victims == Victims.EVERY_THIRD_WRITE) {
-            // a run may have too few failures to exceed the allowance
-            return failure == Failure.HANGS || isShort ? EnumSet.of(PASSED, UNDECIDED) : EnumSet.of(UNDECIDED);
+            // the calm phase on real processes may end at its limit
+            return isLimitUnreachable ? EnumSet.of(FAILED, UNDECIDED) : EnumSet.of(FAILED);
         } else if (victims == Victims.WRITE_IN_THE_FIRST_EIGHT_SECONDS) {
-            // the failures count unless they all precede the first success of their client, which may be in a longer
-            // repeat
+            // the defect ends, and a lasting fault or the start-up may excuse it
             return isShort && (failure != Failure.HANGS || isLimitUnreachable)
-                    ? EnumSet.of(UNDECIDED)
-                    : EnumSet.of(PASSED, UNDECIDED);
+                    ? EnumSet.of(FAILED, UNDECIDED)
+                    : EnumSet.of(FAILED, PASSED, UNDECIDED);
         }
         boolean isNeverServed = victims == Victims.EVERY_WRITE || victims == Victims.EVERY_APPEND;
         if (!isLimitUnreachable || (isNeverServed && failure != Failure.HANGS)) {

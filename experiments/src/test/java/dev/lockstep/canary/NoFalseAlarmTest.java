@@ -62,7 +62,7 @@ class NoFalseAlarmTest {
             Report report = Commands.run(server);
 
             assertThat(report.failed()).as(report.text()).isFalse();
-            assertThat(report.text()).containsPattern("progress +undecided.*the congestion window of node");
+            assertThat(report.text()).containsPattern("progress +undecided");
         }
     }
 

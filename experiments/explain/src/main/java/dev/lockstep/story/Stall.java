@@ -27,12 +27,19 @@ import org.jspecify.annotations.Nullable;
  */
 record Stall(Violation violation, long stoppedNanos, List<Integer> nodes) {
 
-    /** Returns the stall that a violation reports, or empty for a safety violation. */
+    /** Returns the stall that a violation reports, or empty for a safety violation and for a wait that has ended. */
     static Optional<Stall> of(@Nullable Violation violation, Scenario scenario, WaitLog log) {
         if (violation == null || !isAboutLiveness(violation.invariant(), scenario)) {
             return Optional.empty();
         }
         ViolationFacts facts = violation.facts();
+        boolean hasEnded = violation.invariant().equals(Watchdog.NAME)
+                && facts.occurredNanos() != null
+                && invocation(facts, log).isEmpty();
+        if (hasEnded) {
+            return Optional
+                    .empty(); // the cluster has recovered, so only the events up to the end of the wait explain it
+        }
         GroupIds groups = GroupIds.of(scenario.groups(), scenario.cluster());
         Integer group = facts.group();
         List<Integer> nodes = Stream.concat(

@@ -27,10 +27,10 @@ class HeadingTest {
     }
 
     @Test
-    void aDefectThatOnlyLeavesRunsUndecidedFailsTheProperty() {
+    void aDefectThatRejectsSomeRequestsFailsTheProperty() {
         PropertyRun run = PropertyRun.of(Rejecting.class, capsules);
 
-        assertThat(run.failure().orElseThrow()).hasMessageContainingAll("isSafe: UNDECIDED in", "one in twenty");
+        assertThat(run.failure().orElseThrow()).hasMessageContainingAll("violation of progress", "rejected");
     }
 
     @Domain(LockstepDomain.class)

@@ -166,7 +166,7 @@ class MachineFaultsTest {
         // no replica campaigns, although only one machine is down
         Scenario scenario = Scenario.fromYaml(CLUSTER + """
                 checks: {watchdog: 3s}
-                options: {electionTimeoutMin: 1m, electionTimeoutMax: 2m}
+                options: {electionTimeoutMin: 1m, electionTimeoutMax: 2m, initialState: {term: 1, leader: 0}}
                 faults: [{crash: {machine: 0, at: 1s}}]
                 """);
 

@@ -236,9 +236,9 @@ class LinkModelTest {
     @CsvSource({
         "IN_ORDER, NONE, PASSED",
         "DATAGRAM, NONE, PASSED",
-        "IN_ORDER, EVERY_TWENTIETH, UNDECIDED",
-        "DATAGRAM, EVERY_TWENTIETH, UNDECIDED",
-        "DATAGRAM, WRITES, UNDECIDED"
+        "IN_ORDER, EVERY_TWENTIETH, FAILED",
+        "DATAGRAM, EVERY_TWENTIETH, FAILED",
+        "DATAGRAM, WRITES, FAILED"
     })
     void briefTotalLossEarnsABrokenStoreNoPass(String ordering, String victims, CheckStatus expected) {
         Scenario store = scenario("protocol=neglectful; duration=42s; options={from: 2s, victims: " + victims

@@ -32,7 +32,9 @@ class WrittenRangesTest {
         Scenario scenario = scenario(changes);
 
         assertThat(scenario.notes()).containsOnlyOnce(NOTE);
-        assertThat(ScenarioTree.of(scenario).bind().notes()).containsOnlyOnce(NOTE);
+        assertThat(scenario.toBuilder().duration(Duration.ofMinutes(2)).build().notes())
+                .containsOnlyOnce(NOTE);
+        assertThat(ScenarioTree.asWritten(scenario).bind().notes()).containsOnlyOnce(NOTE);
     }
 
     @Test

@@ -49,12 +49,16 @@ public record OtherSeeds(int tried, @Nullable Capsule failure, String remark) {
         } else if (scenario.deployment().capabilities().isExpensive() || spentEvents >= MAX_EVENTS) {
             return skipped("a run takes too long");
         }
+        boolean mayBeOfCalmPhase =
+                capsule.violation().timeNanos() > scenario.duration().toNanos();
         int tried = 0;
         String remark = "";
         for (long events = spentEvents; tried < MAX_SEEDS && events < MAX_EVENTS; ) {
             Run run = Runner.prepare(scenario, capsule.seed() + ++tried);
             status.accept("trying seed " + run.seed());
-            Violation found = run.findViolation(progress).orElse(null);
+            Violation found = (mayBeOfCalmPhase ? run : run.withoutCalmPhase())
+                    .findViolation(progress)
+                    .orElse(null);
             events += run.dispatchedEvents();
             if (found == null) {
                 continue;

@@ -13,8 +13,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class AssertSafeTest {
 
-    /** The delayed messages outlast the longest repeat. */
-    private static final String NO_QUORUM = "faults=[degrade: {from: [0, 1], to: [0, 1, 2], at: 4s, delay: 10m}]";
+    /** The crashed nodes cannot restart, so the calm phase decides nothing. */
+    private static final String NO_QUORUM = "faults=[crash: {node: [0, 1], at: 4s}]; faultModel.inMemory=[0, 1]";
 
     private static Experiment raft(String changes) {
         ScenarioTree tree = ScenarioTree.parse(

@@ -2,7 +2,9 @@ package dev.lockstep.measure.waits;
 
 import static dev.lockstep.measure.waits.DisturbedTimes.SECOND;
 
+import com.google.common.collect.EnumMultiset;
 import com.google.common.collect.EvictingQueue;
+import com.google.common.collect.Multiset;
 import com.google.common.collect.Streams;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.data.DurationText;
@@ -47,7 +49,7 @@ public final class Service {
 
     private final Set<OperationKind> unsupported = EnumSet.noneOf(OperationKind.class);
     private final Set<OperationKind> servedKinds = EnumSet.noneOf(OperationKind.class);
-    private final Set<OperationKind> rejectedKinds = EnumSet.noneOf(OperationKind.class);
+    private final Multiset<OperationKind> rejectedKinds = EnumMultiset.create(OperationKind.class);
     private final BitSet servedSeconds = new BitSet();
     private final long[] firstServedNanos;
 
@@ -225,9 +227,10 @@ public final class Service {
     /**
      * Begins the calm phase, after the faults have healed. Returns null if no request can be sent again.
      *
+     * @param settledNanos when the healed faults no longer delay any message
      * @param sender must invoke a request at once, in an event of its own
      */
-    public @Nullable Probes beginCalmPhase(Consumer<SentRequest> sender) {
+    public @Nullable Probes beginCalmPhase(long settledNanos, Consumer<SentRequest> sender) {
         BitSet owed = disturbances.owedClients();
         Predicate<SentRequest> counts =
                 request -> (owed.isEmpty() ? !disturbances.isDown(request.client()) : owed.get(request.client()))
@@ -256,7 +259,7 @@ public final class Service {
                 ? RecordCopy.with(requests.getFirst(), "sentNanos", endNanos)
                 : open.getFirst().first();
         return new Probes(
-                new Probes.Start(requests, pending, this::isOwedAnAnswer, oldest, endNanos),
+                new Probes.Start(requests, pending, this::isOwedAnAnswer, oldest, endNanos, settledNanos),
                 disturbances,
                 limits,
                 sender);
@@ -298,12 +301,28 @@ public final class Service {
         String doubt = disturbances.staysBeyondClaims()
                 ? "faults that cannot heal are beyond the protocol's claims"
                 : disturbances.whyNothingIsOwed();
-        if (doubt == null && succeeded == 0 && probes.hasQueues()) {
+        if (doubt == null && failure.wasInProgress()) {
+            doubt = "that request alone kept a node saturated for longer than its client waits";
+        } else if (doubt == null && succeeded == 0 && probes.hasQueues()) {
             doubt = "no operation ever succeeded, so the nodes may be overloaded even without a load";
         } else if (doubt == null && succeeded > 0 && probes.successes() == 0) {
             doubt = disturbances.load().whyBacklogIsUnknown(nowNanos);
         }
         return Optional.of(new Finding(violation, doubt));
+    }
+
+    /** Returns a supported kind of which several requests were rejected in the run, and none succeeded. */
+    public Optional<OperationKind> neverServedKind() {
+        return Stream.of(OperationKind.values())
+                .filter(kind -> rejectedKinds.count(kind) >= Wait.MIN_FAILURES
+                        && !servedKinds.contains(kind)
+                        && isSupported(kind))
+                .findFirst();
+    }
+
+    /** Returns whether the group got no requests, and ended with too few replicas to serve any. */
+    public boolean isIdleAndDown() {
+        return invoked == 0 && disturbances.lacksReplicas();
     }
 
     public long invoked() {

@@ -219,6 +219,7 @@ final class Starvation {
                 .occurredAt(untilNanos);
         return new Finding(
                 violation,
-                limits.chosenLimit().isEmpty() && nanos <= disturbances.limitNanos(client, fromNanos, untilNanos));
+                limits.chosenLimit().isEmpty()
+                        && nanos <= disturbances.limitNanos(limits.worstCaseLimit(), client, fromNanos, untilNanos));
     }
 }

@@ -3,6 +3,7 @@ package dev.lockstep.scenario.engine;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.host.Observer;
+import dev.lockstep.hosting.UnsupportedGuestException;
 import dev.lockstep.kernel.Simulation;
 import dev.lockstep.kernel.StopReason;
 import dev.lockstep.measure.Watchdog;
@@ -67,9 +68,16 @@ final class SimulatedCalmPhase {
      * @throws InvariantViolation if a check fails, or the phase ends without a recovery
      */
     boolean advance(int events) {
-        if (!simulation.hooks().runSome(tickNanos, events) || (simulation.stopReason() == null && tick())) {
-            return true;
-        } else if (simulation.stopReason() == StopReason.EVENT_LIMIT) {
+        try {
+            if (!simulation.hooks().runSome(tickNanos, events) || (simulation.stopReason() == null && tick())) {
+                return true;
+            }
+        } catch (UnsupportedGuestException limit) {
+            // the run itself could be simulated
+            phase.cutShort("could not be simulated ("
+                    + String.valueOf(limit.getMessage()).lines().findFirst().orElse("") + ")");
+        }
+        if (simulation.stopReason() == StopReason.EVENT_LIMIT) {
             phase.cutShort(String.format(Locale.ROOT, "reached its limit of %,d events", eventLimit));
         }
         end();

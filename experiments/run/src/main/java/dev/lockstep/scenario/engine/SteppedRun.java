@@ -161,7 +161,7 @@ public final class SteppedRun {
         if (!components.scenario().checks().hasSetWatchdog()) {
             watchdogs.forEach(ofGroup -> ofGroup.waive(reason));
         }
-        run.omitCalmPhase();
+        run.omitCalmPhase(); // the interference cannot heal
     }
 
     /** Runs an action as the next event. */

@@ -76,6 +76,11 @@ public final class ScenarioLimits implements ProgressLimits {
     }
 
     @Override
+    public Duration calmLimit() {
+        return Comparators.max(limit(), worstCase.get().lossless);
+    }
+
+    @Override
     public Optional<Duration> chosenLimit() {
         return Optional.ofNullable(
                 scenario.checks().hasSetWatchdog() ? scenario.checks().watchdog() : null);
@@ -182,11 +187,13 @@ public final class ScenarioLimits implements ProgressLimits {
         final Environment environment;
         final Duration reaction;
         final Duration limit;
+        final Duration lossless;
 
         Timeouts(Scenario scenario, Deployment<?> deployment, Environment environment) {
             Duration watchdog = Objects.requireNonNullElse(scenario.checks().watchdog(), Duration.ZERO);
             this.environment = environment;
             Duration round = longestTimeout(scenario, deployment, watchdog).plus(environment.hop());
+            lossless = round.multipliedBy(ROUNDS_TO_STARVE);
             reaction = Comparators.max(MIN_REACTION, round.multipliedBy(ROUNDS_TO_REACT));
             double seconds =
                     ROUNDS_TO_STARVE * round.toNanos() / 1e9 / StrictMath.pow(1 - environment.loss(), HOPS_PER_ATTEMPT);

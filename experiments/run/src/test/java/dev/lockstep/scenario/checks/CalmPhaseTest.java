@@ -67,6 +67,7 @@ class CalmPhaseTest {
                 "protocol=raft; workload.openLoop.stop=6s; " + NO_QUORUM,
                 "protocol=raft; faults=[isolate: {node: 4, at: 4s}]",
                 "protocol=pbft; nodes=4; " + NO_QUORUM,
+                "protocol=raft; faults=[degrade: {from: [0, 1], to: [0, 1, 2], at: 4s, delay: 10m}]",
                 "protocol=gossip; faults=[crash: {node: all, at: 4s}]"
             })
     void aCorrectStoreThatEndsInAWaitPassesOnceItsFaultsHaveHealed(String changes) {

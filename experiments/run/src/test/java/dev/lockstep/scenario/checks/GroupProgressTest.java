@@ -57,7 +57,7 @@ class GroupProgressTest {
     }
 
     @Test
-    void anIdleGroupWithoutAQuorumKeepsNobodyWaiting() {
+    void anIdleGroupWithoutAQuorumIsUndecided() {
         RunResult result = Runner.run(Scenario.fromYaml("""
                 protocol: raft
                 nodes: 6
@@ -68,7 +68,7 @@ class GroupProgressTest {
                 duration: 4s
                 """), 1);
 
-        assertPassed(result);
+        assertThat(result.undecided()).singleElement().asString().contains("group 1", "no quorum");
     }
 
     @Test
