@@ -306,8 +306,7 @@ public record Checks(
     }
 
     /** Returns a copy that takes {@link #known} from other checks. */
-    @Internal
-    public Checks withKnownOf(Checks other) {
+    private Checks withKnownOf(Checks other) {
         return stating("known", other.known);
     }
 

@@ -451,6 +451,7 @@ class RealThreadsTest {
                 () -> false);
         ObjectNode tree = (ObjectNode) LockstepMapper.json().toTree(real);
         tree.put("seed", seed)
+                .put("stopped", "TIME_LIMIT")
                 .set("checks", LockstepMapper.json().toTree(virtual.result().checks()));
         ((ObjectNode) tree.at("/resources/system"))
                 .put("waitedNanos", waitedNanos)

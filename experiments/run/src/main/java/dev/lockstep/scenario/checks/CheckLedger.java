@@ -110,15 +110,21 @@ public record CheckLedger(
         return Optional.ofNullable(violation != null && violation.invariant().equals(property) ? reporter : null);
     }
 
-    /** Returns a copy in which the checks that are not undecided have these earlier entries, with their earlier counts. */
+    /** Returns a copy with these earlier entries. A check that is undecided stays so, and takes only its earlier count. */
     CheckLedger restoring(List<CheckResult> earlier) {
         List<CheckResult> all = checks.stream()
                 .map(check -> earlier.stream()
-                        .filter(entry -> entry.name().equals(check.name()) && check.status() != CheckStatus.UNDECIDED)
+                        .filter(entry -> entry.name().equals(check.name()))
                         .findFirst()
+                        .map(entry -> check.status() == CheckStatus.UNDECIDED ? withCountOf(entry, check) : entry)
                         .orElse(check))
                 .toList();
         return new CheckLedger(all, observing, violation, undecided, reporter);
+    }
+
+    private static CheckResult withCountOf(CheckResult counted, CheckResult check) {
+        return new CheckResult(
+                check.name(), check.status(), counted.examined(), counted.unit(), check.reason(), check.kind());
     }
 
     /** Returns a copy with more entries. They take precedence over entries of the same name and status. */
@@ -222,14 +228,7 @@ public record CheckLedger(
         for (CheckResult check : checks) {
             byName.merge(check.name(), check, (first, second) -> {
                 CheckResult decisive = second.status().compareTo(first.status()) < 0 ? second : first;
-                CheckResult counted = count(second) > count(first) ? second : first;
-                return new CheckResult(
-                        first.name(),
-                        decisive.status(),
-                        counted.examined(),
-                        counted.unit(),
-                        decisive.reason(),
-                        decisive.kind());
+                return withCountOf(count(second) > count(first) ? second : first, decisive);
             });
         }
         return List.copyOf(byName.values());
