@@ -74,7 +74,7 @@ class HelpTopicsTest {
         "addServer,(action of raft),Makes a server a voter",
         "raft,(protocol),heartbeatInterval",
         "undecided,checks.undecided,exits with 4",
-        "progress,Clients are served while a quorum,99 % of the requests",
+        "progress,Clients are served while nothing disturbs,service returns",
         "client-starved,(rule of progress and liveness),for longer than the limit",
         "nodes,The number of replicas,default: 5 per group",
         "network.loss,probability,type: number",

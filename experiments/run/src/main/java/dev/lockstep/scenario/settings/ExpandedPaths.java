@@ -6,23 +6,26 @@ import com.google.common.base.Suppliers;
 import com.google.common.collect.Iterables;
 import dev.lockstep.scenario.syntax.FieldAssignment;
 import dev.lockstep.scenario.syntax.JsonTrees;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
  * Lets an assignment to a scenario name an item that its accessors show, but that the user has not written: {@code faults.1} for one
- * fault on two nodes, or an item of a default list. Stored sweeps address faults so.
+ * fault on two nodes, an item of a default list, or a part of the default topology. Stored sweeps address them so.
  */
 public final class ExpandedPaths {
 
     /** The length of a path such as {@code faults.0.crash}. */
     private static final int ENTRY_DEPTH = 3;
 
+    private static final List<String> TOPOLOGY = List.of("network", "topology");
+
     private ExpandedPaths() {}
 
     /**
-     * Replaces each list in which an assignment names such an item by its bound value.
+     * Replaces each list or topology in which an assignment names such an item by its bound value.
      *
      * @param bind binds the fields, and returns them all written out
      */
@@ -30,6 +33,11 @@ public final class ExpandedPaths {
         Supplier<JsonNode> bound = Suppliers.memoize(() -> ifValid(bind));
         for (FieldAssignment assignment : assignments) {
             List<String> path = assignment.path();
+            if (Collections.indexOfSubList(path, TOPOLOGY) == 0
+                    && JsonTrees.at(fields, TOPOLOGY).isMissingNode()
+                    && JsonTrees.at(bound.get(), path).isValueNode()) {
+                copy(bound.get(), TOPOLOGY, assignment, fields);
+            }
             int item = Iterables.indexOf(path, step -> step.matches("\\d+"));
             if (item < 1) {
                 continue;
@@ -41,10 +49,13 @@ public final class ExpandedPaths {
             if (isOmitted
                     ? JsonTrees.at(bound.get(), list).isArray()
                     : !hasOwner && isOnlyIn(bound.get(), fields, path)) {
-                new FieldAssignment(list, JsonTrees.at(bound.get(), list).deepCopy(), assignment.text())
-                        .applyTo(fields);
+                copy(bound.get(), list, assignment, fields);
             }
         }
+    }
+
+    private static void copy(JsonNode bound, List<String> part, FieldAssignment cause, ObjectNode fields) {
+        new FieldAssignment(part, JsonTrees.at(bound, part).deepCopy(), cause.text()).applyTo(fields);
     }
 
     /** A tree may be invalid until later assignments apply. */
