@@ -69,6 +69,16 @@ class OverlayReachTest {
                 .isLessThan(0.8);
     }
 
+    /** The first messages meet empty queues, and the others wait in them for longer than a repair takes. */
+    @ParameterizedTest
+    @ValueSource(strings = {"14s", "17s", "20s", "24s"})
+    void messagesThatWaitInQueuesAreNotLeftOut(String duration) {
+        RunResult result = run("protocol: gossipsub, nodes: 10, network: {latency: 40ms, bandwidth: 1Mbps}, "
+                + "workload: {rate: 20, valueSize: 50kB}, duration: " + duration);
+
+        assertThat(value(result, "reliability")).isCloseTo(value(result, "reachedShare"), within(0.15));
+    }
+
     @Test
     void aBoundedSendQueueCountsWhatItDrops() {
         String bounded = "protocol: gossipsub, options: {sendQueue: 4, sendWindowBytes: 20000}, ";
