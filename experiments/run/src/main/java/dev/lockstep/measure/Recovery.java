@@ -44,12 +44,13 @@ public final class Recovery implements Invariant {
      *
      * @param backlog the operations whose success restarts the deadline of another
      * @param failuresUntil operations invoked before this time may fail, because their clients give up during recovery
+     * @param hasRejections whether the protocol rejects requests by design, so that one may fail if its client is served later
      */
     @Internal
-    public record Allowance(TimeLimit limit, Backlog.Order backlog, Duration failuresUntil) {
+    public record Allowance(TimeLimit limit, Backlog.Order backlog, Duration failuresUntil, boolean hasRejections) {
 
         /** For a deadline that the scenario sets. */
-        public static final Allowance NONE = new Allowance(TimeLimit.SET, Backlog.Order.NONE, Duration.ZERO);
+        public static final Allowance NONE = new Allowance(TimeLimit.SET, Backlog.Order.NONE, Duration.ZERO, false);
     }
 
     /** An operation that has been pending for less than this at the end is merely in flight. */
@@ -64,6 +65,9 @@ public final class Recovery implements Invariant {
 
     /** The clients that have invoked an operation. */
     private final BitSet clients = new BitSet();
+
+    /** The clients that have not been served since a rejection by design. */
+    private final BitSet rejected = new BitSet();
 
     private final AnySuccess anySuccess;
     private final Excuses excuses;
@@ -137,9 +141,14 @@ public final class Recovery implements Invariant {
             if (isOwed) {
                 succeeded++;
                 anySuccess.record();
+                rejected.clear(operation.client());
             }
         } else if (isOwed && operation.startNanos >= allowance.failuresUntil.toNanos()) {
-            requireExcuse(operation, timeNanos - boundNanos, timeNanos, true, () -> failed(operation, event));
+            if (allowance.hasRejections) {
+                rejected.set(operation.client());
+            } else {
+                requireExcuse(operation, timeNanos - boundNanos, timeNanos, true, () -> failed(operation, event));
+            }
         }
     }
 
@@ -180,6 +189,13 @@ public final class Recovery implements Invariant {
         AwaitedOperation due = waits.skipWhile(precedesHealing);
         if (!excuses.undecided().isEmpty()) {
             return excuses.undecided();
+        } else if (!rejected.isEmpty()) {
+            return List.of(new Undecided(
+                    NAME,
+                    about,
+                    invoked,
+                    "the protocol sheds load, and client " + rejected.nextSetBit(0)
+                            + " was not served after a rejection"));
         } else if (due != null && due.startNanos < endNanos - boundNanos) {
             return List.of(
                     new Undecided(NAME, about, waits.pending(), "a backlog was still draining when the run ended"));

@@ -51,7 +51,7 @@ class LivenessTest {
             Recovery check = new Recovery(
                     Duration.ZERO,
                     Duration.ofSeconds(2),
-                    new Recovery.Allowance(TimeLimit.DERIVED_FOR_EACH_REQUEST, order, Duration.ZERO),
+                    new Recovery.Allowance(TimeLimit.DERIVED_FOR_EACH_REQUEST, order, Duration.ZERO, false),
                     new AnySuccess(),
                     new Excuses(null));
             for (int id = 0; id < 4; id++) {
@@ -78,6 +78,27 @@ class LivenessTest {
                     .hasMessageContaining("operation 0");
             Recovery shedding = withBacklog(Backlog.Order.ANY, 1, 2, 3);
             assertThatThrownBy(() -> shedding.finish(9 * SECOND_NANOS)).hasMessageContaining("operation 0");
+        }
+
+        @Test
+        void aRejectionByDesignPassesOnlyOnceItsClientIsServed() {
+            Recovery check = new Recovery(
+                    Duration.ZERO,
+                    Duration.ofSeconds(2),
+                    new Recovery.Allowance(TimeLimit.DERIVED_FOR_EACH_REQUEST, Backlog.Order.ANY, Duration.ZERO, true),
+                    new AnySuccess(),
+                    new Excuses(null));
+            check.observe(1, 3, invoked(0));
+            check.observe(2, 3, new ClientEvent.Abandoned(0, "tired"));
+            check.observe(3, 4, invoked(1));
+            check.observe(4, 4, succeeded(1));
+            check.finish(5);
+            assertThat(check.undecided()).singleElement().asString().contains("client 3 was not served");
+
+            check.observe(6, 3, invoked(2));
+            check.observe(7, 3, succeeded(2));
+            check.finish(8);
+            assertThat(check.undecided()).isEmpty();
         }
 
         @Test
