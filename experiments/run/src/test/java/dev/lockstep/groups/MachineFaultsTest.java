@@ -167,7 +167,7 @@ class MachineFaultsTest {
         Scenario scenario = Scenario.fromYaml(CLUSTER + """
                 checks: {watchdog: 3s}
                 options: {electionTimeoutMin: 1m, electionTimeoutMax: 2m, initialState: {term: 1, leader: 0}}
-                faults: [{crash: {machine: 0, at: 1s}}]
+                faults: [{crash: {machine: 0, at: 2s}}]
                 """);
 
         assertThat(Runner.run(scenario, 1).violations())
