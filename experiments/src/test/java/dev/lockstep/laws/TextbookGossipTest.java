@@ -55,14 +55,10 @@ class TextbookGossipTest {
         }
     }
 
-    private record Observed(String description, RunResult result, boolean hasExpectedVerdict) {
+    private record Observed(String description, RunResult result) {
 
-        Observed(String description, RunResult result) {
-            this(description, result, result.status() == CheckStatus.PASSED);
-        }
-
-        Observed expecting(CheckStatus verdict) {
-            return new Observed(description, result, result.status() == verdict);
+        boolean hasPassed() {
+            return result.status() == CheckStatus.PASSED;
         }
 
         /** An absent value or a bound meets no expectation. */
@@ -187,9 +183,7 @@ class TextbookGossipTest {
             String fields =
                     "clients: %d, workload: {openLoop: {rate: 10, stop: %ds, operations: {readShare: 0, keys: {count: 10}}}}, duration: %ds, window: {from: %ds, until: %ds}"
                             .formatted(n, from + 12, from + 18, from, from + 12);
-            // a client of anti-entropy does not fail over, so its progress is undecided
-            CheckStatus verdict = protocol.contains("anti-entropy") ? CheckStatus.UNDECIDED : CheckStatus.PASSED;
-            Observed low = system.run(protocol, fields, crash(0, n / 4 - 1)).expecting(verdict);
+            Observed low = system.run(protocol, fields, crash(0, n / 4 - 1));
             Observed high = system.run(protocol, fields, crash(n - n / 4, n - 1));
 
             expectSimilar(low, high, P50, P99, MESSAGES);
@@ -264,7 +258,7 @@ class TextbookGossipTest {
 
     private void expect(Observed run, String metric, double min, double max) {
         double value = run.value(metric);
-        if (!run.hasExpectedVerdict || !(value >= min && value <= max)) {
+        if (!run.hasPassed() || !(value >= min && value <= max)) {
             surprises.add(String.format(
                     Locale.ROOT,
                     "%s is %.4f instead of %.4f to %.4f, with the verdict %s, in %s",

@@ -45,12 +45,7 @@ final class ServerScorecardTest {
                 .seeds(1, 2)
                 .run();
 
-        // the toy server serves no client while its leader is down
-        assertThat(result.toString())
-                .contains(
-                        "TCP segments",
-                        "no check failed, but UNDECIDED: some checks in 2 of 64 runs",
-                        "toy-leader-crash");
+        assertThat(result.toString()).contains("TCP segments", "all checks held in all runs");
         assertThat(result.estimate("toy", "latencyP50Millis").mean())
                 .isStrictlyBetween(
                         5.0, result.estimate("raft", "latencyP50Millis").mean());
