@@ -89,12 +89,15 @@ class SharedMachineScenarioTest {
             """)
     @Tag("ci")
     void aBoundThatIsMissedOnASaturatedMachineIsUndecided(String resource, String load) {
-        for (String check : List.of("recovery=2s", "watchdog=2s", "liveness={from: 2s, within: 2s}")) {
+        for (String check : List.of("recovery=2s", "liveness={from: 2s, within: 2s}")) {
             RunResult result = Runner.run(scenario(load + "; checks." + check), 1);
 
             assertPassedExcept(result, "linearizability", "progress", "recovery", "liveness");
             assertThat(result.undecided().toString()).as(check).contains("the " + resource + " of machine");
         }
+        // for progress, saturation is a disturbance, and the calm phase decides
+        assertThat(Runner.run(scenario(load + "; checks.watchdog=2s"), 1).violations())
+                .isEmpty();
     }
 
     /** The first bound ends soon after the elections, when the disks have queued only a few writes. */

@@ -53,10 +53,10 @@ public final class Service {
     private final BitSet servedSeconds = new BitSet();
     private final long[] firstServedNanos;
 
-    /** A ring of the latest requests, and of their clients. */
-    private final @Nullable AwaitedOperation[] recent = new AwaitedOperation[RECENT];
+    /** A ring of the latest requests, and of their clients. It grows on demand, because most groups of a large cluster are idle. */
+    private @Nullable AwaitedOperation[] recent = new AwaitedOperation[0];
 
-    private final int[] recentClients = new int[RECENT];
+    private int[] recentClients = new int[0];
     private final Queue<SentRequest> latestFailed = EvictingQueue.create(FAILED);
 
     private long invoked;
@@ -106,6 +106,10 @@ public final class Service {
 
     private void sent(int client, AwaitedOperation request) {
         int slot = (int) (invoked++ % RECENT);
+        if (slot == recent.length) {
+            recent = Arrays.copyOf(recent, Math.min(RECENT, 2 * slot + 2));
+            recentClients = Arrays.copyOf(recentClients, recent.length);
+        }
         recent[slot] = request;
         recentClients[slot] = client;
         starvation.sent(client, request);

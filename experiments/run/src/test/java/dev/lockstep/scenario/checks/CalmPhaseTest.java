@@ -89,6 +89,22 @@ class CalmPhaseTest {
         });
     }
 
+    /** The leader needs the crashed server for a quorum as soon as it has appended the removal of the third. */
+    @Test
+    void aRemovalThatTakesEffectInTheCalmPhaseIsNoFailure() {
+        Scenario scenario = Scenario.fromYaml("""
+                protocol: raft
+                nodes: 3
+                duration: 5s
+                options: {initialState: {term: 1, leader: 1}}
+                workload: {openLoop: {rate: 20}}
+                faults: [crash: {node: 0, at: 2s}, pause: {node: 1, at: 3s, lasts: 2s}, pause: {node: 2, at: 3s, lasts: 2s}]
+                administration: [{at: 4s, action: {removeServer: {server: 2}}}]
+                """);
+
+        assertThat(Runner.run(scenario, 1).status()).isEqualTo(PASSED);
+    }
+
     @Test
     void aKnownFailureInTheCalmPhaseIsCountedAndIsNoPass() {
         RunResult result = Runner.run(
