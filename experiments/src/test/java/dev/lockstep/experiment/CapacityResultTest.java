@@ -148,7 +148,7 @@ class CapacityResultTest {
 
         assertThat(result.atLeast().orElseThrow()).isBetween(100.0, 200.0);
         assertThat(result.below().orElseThrow()).isBetween(result.atLeast().orElseThrow() + 1, 260.0);
-        assertThat(result.toString()).contains("that the search rejected").doesNotContain("overloaded", "unanswered");
+        assertThat(result.toString()).contains("all checks held").doesNotContain("overloaded", "unanswered");
     }
 
     @Test
