@@ -131,10 +131,7 @@ class PlotOptionTest {
     void aFigureShowsWhatItsKeysName(String command, String label) {
         Output output = execute(command);
 
-        // these overloads leave clients without any write, so progress is undecided
-        assertThat(output.exitCode)
-                .as(output.err)
-                .isEqualTo(label.equals("overload") ? ExitCode.UNDECIDED : ExitCode.HELD);
+        assertThat(output.exitCode).as(output.err).isEqualTo(ExitCode.HELD);
         assertThat(directory.resolve("f.svg")).content().contains(label);
     }
 
@@ -167,12 +164,12 @@ class PlotOptionTest {
 
     @Test
     void aFigureOverTimeNamesItsUndecidedRunsOnce() {
-        execute("sweep ~s.yaml --seeds 1 --set workload.rate=10,800 --set costs.receiveMessage=5ms --duration 4s"
+        execute("sweep ~s.yaml --seeds 1 --set network.ordering=DATAGRAM --set network.loss=0,0.99 --duration 4s"
                 + " --plot ~f.svg:x=seconds");
 
         assertThat(directory.resolve("f.svg"))
                 .content()
-                .contains("undecided: offered load=800 op/s")
+                .containsPattern("undecided[^:<]*: [a-z. ]*loss=0.99")
                 .doesNotContain("left the check");
     }
 
