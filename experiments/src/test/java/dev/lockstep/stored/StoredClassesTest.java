@@ -147,7 +147,7 @@ class StoredClassesTest {
         project.lockstep("shrink --runs=2 --out=~/shrunk", file);
         assertThat(project.files("shrunk/.*java").get(0))
                 .content()
-                .contains("jars: [classes]", "assertEquals(CheckStatus.PASSED, result.status()");
+                .contains("jars: [classes]", "assertEquals(CheckStatus.PASSED, verdict.status()");
     }
 
     /** The classes differ from those of the capsule, but so would any that another compiler has built. */
