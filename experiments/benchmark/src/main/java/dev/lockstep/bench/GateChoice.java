@@ -44,16 +44,18 @@ public record GateChoice(List<String> names, boolean isAll) {
 
     /**
      * Returns a new case with its default gate: the headline metrics, or all metrics if none of those has a value. A real case
-     * compares only a few metrics anyway.
+     * gates on its speed and its main resources.
      */
     static BaselineCase withDefault(BaselineCase one, MetricRegistry metrics) {
-        List<String> headlines = metrics.headlines().stream()
-                .filter(name -> isCompared(metrics.require(name)))
-                .filter(name ->
-                        one.hasValue(name) || MetricRegistry.common().find(name).isEmpty())
-                .toList();
-        boolean canFail = headlines.stream().anyMatch(one::hasValue);
-        return one.withGate(canFail && !one.ranInRealTime() ? headlines : null);
+        List<String> gate = one.ranInRealTime()
+                ? one.runs().getFirst().figures().keySet().stream()
+                        .filter(RealCaseMetrics::isGatedByDefault)
+                        .toList()
+                : metrics.headlines().stream()
+                        .filter(name -> isCompared(metrics.require(name)))
+                        .filter(name -> one.hasValue(name) || MetricRegistry.common().find(name).isEmpty())
+                        .toList();
+        return one.withGate(gate.stream().anyMatch(one::hasValue) ? gate : null);
     }
 
     /** Returns the baseline with this choice as the gate of every case. */
@@ -71,7 +73,7 @@ public record GateChoice(List<String> names, boolean isAll) {
      * @throws InvalidInputException if a selected metric or a case could never fail
      */
     public Baseline forSaving(String source, Baseline baseline) {
-        unmeasured(baseline, GateChoice::isComparedIn)
+        unmeasured(baseline)
                 .or(() -> withoutValues(baseline))
                 .ifPresent(missing -> {
                     throw new InvalidInputException(
@@ -83,21 +85,16 @@ public record GateChoice(List<String> names, boolean isAll) {
     /** Describes why a comparison could never fail a case. It lists a metric that the baseline lacks, if another is left. */
     public Optional<String> withoutValues(Baseline baseline) {
         return baseline.cases().stream()
-                .filter(one -> !names.isEmpty() && names.stream().noneMatch(metric -> isComparedIn(one, metric)))
+                .filter(one -> !names.isEmpty() && names.stream().noneMatch(one::hasValue))
                 .findFirst()
-                .map(one -> unmeasured(baseline, GateChoice::isComparedIn).orElse("none of them for " + one.name()))
-                .or(() -> unmeasured(baseline, MetricChanges::compares));
+                .map(one -> unmeasured(baseline).orElse("none of them for " + one.name()));
     }
 
     /** Describes a selected metric that no case has. A metric may belong to only one of several protocols. */
-    private Optional<String> unmeasured(Baseline baseline, BiPredicate<BaselineCase, String> has) {
+    private Optional<String> unmeasured(Baseline baseline) {
         return names.stream()
-                .filter(metric -> baseline.cases().stream().noneMatch(one -> has.test(one, metric)))
+                .filter(metric -> baseline.cases().stream().noneMatch(one -> one.hasValue(metric)))
                 .map(metric -> "no value of " + metric)
                 .findFirst();
-    }
-
-    private static boolean isComparedIn(BaselineCase one, String metric) {
-        return one.hasValue(metric) && MetricChanges.compares(one, metric);
     }
 }

@@ -26,7 +26,10 @@ public record MetricNote(String measure, Kind kind, int before, int now) {
          * The metric changed by more than the threshold and has no registered direction. This counts as a regression.
          */
         UNKNOWN_DIRECTION,
-        /** The mean is worse by more than the threshold, but the change is not consistent across seeds. */
+        /**
+         * The mean is worse by more than the threshold, but the change is not consistent across seeds. Or the confidence interval
+         * includes a regression of twice the threshold.
+         */
         INCONCLUSIVE,
         /** Other processes interfered with a real run on either side, so a change of this timing is inconclusive. */
         INTERFERENCE,

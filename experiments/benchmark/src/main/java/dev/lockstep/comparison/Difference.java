@@ -1,9 +1,12 @@
 package dev.lockstep.comparison;
 
+import dev.lockstep.statistics.StudentQuantiles;
 import com.google.common.collect.ImmutableMap;
 import dev.lockstep.node.Internal;
 import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.Measured;
+import com.google.common.primitives.Doubles;
+import org.apache.commons.math3.stat.inference.TTest;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -73,9 +76,39 @@ public record Difference(
         return sample.difference(measure, arm, Map.of());
     }
 
-    /** Returns false if the interval is unreliable, or a lower bound leaves the sign of the difference open. */
+    /** Like {@link #of}, for equally many runs that do not form pairs, as on real threads. The interval pools both variances. */
+    @Internal
+    public static Difference ofIndependent(String measure, String arm, List<Double> first, List<Double> other) {
+        Difference paired = of(measure, arm, first, other);
+        Double firstDeviation = paired.firstEstimate.standardDeviation();
+        Double otherDeviation = paired.otherEstimate.standardDeviation();
+        if (firstDeviation == null || otherDeviation == null) {
+            return paired;
+        }
+        int runs = first.size();
+        double deviation = StrictMath.hypot(firstDeviation, otherDeviation);
+        double halfWidth = StudentQuantiles.of(2L * runs - 2, 1 - SIGNIFICANCE_LEVEL / 2) * deviation / Math.sqrt(runs);
+        return new Difference(
+                measure,
+                arm,
+                Map.of(),
+                paired.first,
+                paired.other,
+                new Estimate(runs, paired.difference.mean(), deviation, halfWidth),
+                paired.relative,
+                null,
+                deviation == 0 ? paired.probability : new TTest().homoscedasticTTest(Doubles.toArray(first), Doubles.toArray(other)),
+                null,
+                paired.firstEstimate,
+                paired.otherEstimate);
+    }
+
+    /**
+     * Returns false if a lower bound leaves the sign of the difference open. Also false if the interval is unreliable, unless at
+     * least six pairs of runs all differ in the same direction.
+     */
     public boolean hasTest() {
-        return difference.unreliable() == null && PairedSample.hasSign(difference.bound(), difference.mean());
+        return (difference.unreliable() == null || probability < 1) && PairedSample.hasSign(difference.bound(), difference.mean());
     }
 
     /** Returns whether the difference is significant at the 5% level. */

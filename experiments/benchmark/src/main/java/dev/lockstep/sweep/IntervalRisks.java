@@ -1,5 +1,11 @@
 package dev.lockstep.sweep;
 
+import java.util.stream.Collectors;
+import dev.lockstep.scenario.Deployment;
+import dev.lockstep.groups.GroupIds;
+import dev.lockstep.protocol.PreferredLeaders;
+import dev.lockstep.scenario.Protocols;
+import java.util.Set;
 import com.google.common.base.Splitter;
 import dev.lockstep.measure.LatencyCliffs;
 import dev.lockstep.measure.LatencyPercentile;
@@ -32,7 +38,7 @@ record IntervalRisks(List<String> causes, Map<String, Double> cliffMillis) {
 
     static IntervalRisks of(Scenario scenario, RunResult result) {
         List<String> causes = new ArrayList<>();
-        if (result.measures().getOrDefault("elections", 0).doubleValue() > 0 && spansRegions(scenario)) {
+        if (result.measures().getOrDefault("elections", 0).doubleValue() > 0 && spansRegions(scenario) && !isLeaderPinned(scenario, result)) {
             causes.add(LEADER_LATENCY);
             if (hasClosedLoop(scenario.workload())) {
                 causes.add(LEADER_THROUGHPUT);
@@ -58,6 +64,24 @@ record IntervalRisks(List<String> causes, Map<String, Double> cliffMillis) {
         return workload instanceof ClosedLoop
                 || (workload instanceof Phases phases
                         && phases.phases().stream().anyMatch(IntervalRisks::hasClosedLoop));
+    }
+
+    /** The options pin the leader if they prefer one region, and no fault or slow transfer kept it elsewhere in the window. */
+    private static boolean isLeaderPinned(Scenario scenario, RunResult result) {
+        Map<String, Double> led = result.leaderRegions();
+        if (led == null || !(Protocols.named(scenario.protocol()) instanceof PreferredLeaders protocol)) {
+            return false;
+        }
+        Deployment<?> group = Deployment.ofOneGroup(scenario);
+        List<Integer> preferred = protocol.preferredLeaders(group.options(), group.cluster());
+        GroupIds ids = GroupIds.of(scenario.groups(), scenario.cluster());
+        List<Set<String>> regionsByGroup = IntStream.range(0, scenario.groups())
+                .mapToObj(index -> preferred.stream()
+                        .map(replica -> scenario.groupOf(ids.inRun(index, replica)))
+                        .collect(Collectors.toSet()))
+                .toList();
+        return regionsByGroup.stream().allMatch(regions -> regions.size() == 1)
+                && led.keySet().stream().allMatch(region -> regionsByGroup.contains(Set.of(region)));
     }
 
     private static boolean spansRegions(Scenario scenario) {

@@ -174,14 +174,26 @@ class MetricChangesTest {
     }
 
     @Test
-    void aRealCaseIsWorseOnlyBeyondItsNoise() {
-        String allocated = ResourceValues.REPLICAS_ALLOCATED;
-        List<Double> before = List.of(1000.0, 1100.0);
+    void anIntervalThatReachesBeyondTwiceTheToleranceIsInconclusive() {
+        isGated = true;
+        List<Double> before = List.of(100.0, 100.0, 100.0);
 
-        expect(compareReal(allocated, before, List.of(1200.0, 1300.0), 1), false);
-        expect(compareReal(allocated, before, List.of(2000.0, 2200.0), 1), true);
+        expect(compare("tLastSeconds", before, List.of(97.5, 104.0, 110.5)), false, Kind.INCONCLUSIVE);
+        expect(compare("tLastSeconds", before, List.of(88.0, 98.0, 108.0)), false, Kind.INCONCLUSIVE);
+        expect(compare("tLastSeconds", before, List.of(103.0, 104.0, 105.0)), false);
+        expect(compare("tLastSeconds", before, List.of(50.0, 60.0, 70.0)), false);
+    }
+
+    @Test
+    void aRealCaseObeysItsToleranceAsFarAsItsRunsAgree() {
+        String allocated = ResourceValues.REPLICAS_ALLOCATED;
+        List<Double> before = List.of(1000.0, 1010.0);
+
+        expect(compareReal(allocated, before, List.of(1030.0, 1020.0), 1), false);
+        expect(compareReal(allocated, before, List.of(1090.0, 1080.0), 1), true);
         expect(compareReal(allocated, before, List.of(1000.0, 3000.0), 1), false, Kind.INCONCLUSIVE);
-        expect(compareReal(allocated, before, List.of(1600.0, 1760.0), 1.33), false, Kind.INCONCLUSIVE);
+        expect(compareReal(allocated, before, List.of(900.0, 1100.0), 1), false, Kind.INCONCLUSIVE);
+        expect(compareReal(allocated, before, List.of(1300.0, 1310.0), 1.33), false, Kind.INCONCLUSIVE);
         expect(compareReal(allocated, before, List.of(ABSENT, ABSENT), 1), true, Kind.MISSING);
         expect(compareReal(ResourceValues.HEAP_TREND, List.of(0.01), List.of(5.0), 1), false);
         expect(compareReal(ResourceValues.HEAP_TREND, List.of(0.01), List.of(7.0), 1), true);
@@ -189,14 +201,29 @@ class MetricChangesTest {
     }
 
     @Test
-    void aRealCaseIsWorseIfItIsLessThanHalfAsFast() {
-        List<Double> before = List.of(100.0, 110.0);
+    void realRunsWithTheSameSeedAreNoPair() {
+        List<Double> before = List.of(100.0, 140.0);
 
-        expect(compareReal("operationsPerSecond", before, List.of(90.0, 95.0), 1), false);
-        expect(compareReal("operationsPerSecond", before, List.of(40.0, 70.0), 1), false, Kind.INCONCLUSIVE);
+        expect(compareReal("latencyP50Millis", before, List.of(110.0, 150.0), 1), false, Kind.INCONCLUSIVE);
         expect(compareReal("operationsPerSecond", before, List.of(40.0, 45.0), 1), true);
-        expect(compareReal("latencyP50Millis", before, List.of(230.0, 240.0), 1), true);
-        expect(compareReal("latencyP50Millis", List.of(0.1), List.of(0.5), 1), false, Kind.INCONCLUSIVE);
+    }
+
+    @Test
+    void oneRealRunConfirmsOnlyADrasticChange() {
+        expect(compareReal("latencyP50Millis", List.of(10.0), List.of(10.2), 1), false);
+        expect(compareReal("latencyP50Millis", List.of(10.0), List.of(13.0), 1), false, Kind.INCONCLUSIVE);
+        expect(compareReal("latencyP50Millis", List.of(10.0), List.of(30.0), 1), true);
+    }
+
+    @Test
+    void anyResourceCanBeTheOnlyGatedMetricOfARealCase() {
+        String name = ResourceValues.LARGEST_REPLICA_HEAP;
+        BaselineRun before = realRun(name, 10, 1);
+        BaselineCase baseline =
+                new BaselineCase("case", NullNode.instance, List.of(before), revisions(), null, List.of(name));
+        List<MetricChanges.Pair> pairs = List.of(new MetricChanges.Pair(before, realRun(name, 30, 1)));
+
+        assertThat(new MetricChanges(baseline, pairs, METRICS, 0.05).changes()).singleElement().matches(Change::isWorse);
     }
 
     @ParameterizedTest

@@ -3,6 +3,8 @@ package dev.lockstep.sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import java.util.Map;
@@ -45,5 +47,28 @@ class IntervalRisksTest {
 
         assertThat(cliff(metrics, "writeLatencyP95Millis")).isGreaterThan(25);
         assertThat(cliff(metrics, "readLatencyP95Millis")).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "[2, 1, 1] | [] | false",
+                "[2, 2, 1] | [] | true",
+                "[] | [] | true",
+                "[2, 1, 1] | [{crash: {node: 0, at: 6s}}] | true"
+            })
+    void latencyDependsOnChanceUnlessPrioritiesKeepTheLeaderInOneRegion(String priorities, String faults, boolean isMarked) {
+        Map<String, Measured> metrics = metricsOf("""
+                protocol: raft
+                nodes: 3
+                network: {topology: {regions: {names: [us-east-1, us-east-2, us-west-2]}}}
+                options: {leaderPriorities: %s}
+                workload: {openLoop: {rate: 10, start: 5s}}
+                faults: %s
+                duration: 12s
+                """.formatted(priorities, faults));
+
+        assertThat(Objects.requireNonNull(metrics.get("latencyP50Millis")).dependsOnLeader()).isEqualTo(isMarked);
     }
 }

@@ -73,8 +73,7 @@ public final class Grader {
      *     near 0 where any noise would exceed that, it is at least an absolute tolerance
      */
     public static Rating rate(Metric metric, double before, double now, double tolerance) {
-        double scale = Math.max(Math.abs(before), metric.unit() == Metric.Unit.RATIO ? 1 : 0);
-        if (now == before || (Double.isFinite(before) && Math.abs(now - before) <= tolerance * scale)) {
+        if (now == before || (Double.isFinite(before) && Math.abs(now - before) <= tolerance * scale(metric, before))) {
             return Rating.TOLERATED;
         }
         return switch (metric.direction()) {
@@ -83,5 +82,10 @@ public final class Grader {
             case NEITHER -> Rating.NEUTRAL;
             case UNKNOWN -> Rating.UNRATED;
         };
+    }
+
+    /** Returns the amount of which a tolerance is a fraction. */
+    public static double scale(Metric metric, double before) {
+        return Math.max(Math.abs(before), metric.unit() == Metric.Unit.RATIO ? 1 : 0);
     }
 }

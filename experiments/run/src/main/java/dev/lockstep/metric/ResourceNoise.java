@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * How much a resource may differ between two runs of the same code. Only the resources that have such a limit are
- * compared with a baseline: the others depend too much on the machine and on what else it runs.
+ * How much a resource may differ between two periods of a trend, although the code is the same. A baseline instead has the spread of its
+ * runs.
  *
  * @param relative the limit as a fraction of the earlier value
  * @param absolute what is added to it, in the unit of the metric
@@ -49,13 +49,23 @@ public record ResourceNoise(double relative, double absolute, double batching) {
     public static Optional<ResourceNoise> of(String name, Map<String, Double> before, Map<String, Double> now) {
         Double ofCost = COSTS.get(name);
         if (ofCost != null) {
-            double messages = before.getOrDefault(MESSAGES, 0.0);
-            double batching = messages == 0 ? 1 : Math.max(1, now.getOrDefault(MESSAGES, 0.0) / messages);
-            return Optional.of(new ResourceNoise(ofCost, 0, batching));
+            return Optional.of(new ResourceNoise(ofCost, 0, batching(name, before, now)));
         }
-        return ResourceMetrics.errorOf(name)
-                .map(error -> new ResourceNoise(0, before.getOrDefault(error, 0.0) + now.getOrDefault(error, 0.0), 1))
+        return trendError(name, before, now)
+                .map(error -> new ResourceNoise(0, error, 1))
                 .or(() -> Optional.ofNullable(LEVELS.get(name)));
+    }
+
+    /** Returns the factor, at least 1, by which smaller batches may have raised a metric. */
+    public static double batching(String name, Map<String, Double> before, Map<String, Double> now) {
+        double messages = before.getOrDefault(MESSAGES, 0.0);
+        boolean isPerOperation = ResourceMetrics.isResource(name) && name.contains("operation_");
+        return messages == 0 || !isPerOperation ? 1 : Math.max(1, now.getOrDefault(MESSAGES, 0.0) / messages);
+    }
+
+    /** Returns the sum of the errors that both sides state for a heap trend, or empty for any other metric. */
+    public static Optional<Double> trendError(String name, Map<String, Double> before, Map<String, Double> now) {
+        return ResourceMetrics.errorOf(name).map(error -> before.getOrDefault(error, 0.0) + now.getOrDefault(error, 0.0));
     }
 
     /** Returns whether the values of a real run show that other processes interfered with it. */

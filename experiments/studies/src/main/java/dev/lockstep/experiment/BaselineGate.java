@@ -1,5 +1,6 @@
 package dev.lockstep.experiment;
 
+import dev.lockstep.bench.BaselineSeeds;
 import dev.lockstep.bench.Baseline;
 import dev.lockstep.bench.BaselineComparison;
 import dev.lockstep.bench.GateChoice;
@@ -29,10 +30,8 @@ import java.util.stream.Stream;
 /** Saves the runs of an experiment as a baseline file, or compares them with it. */
 final class BaselineGate {
 
-    static final double DEFAULT_TOLERANCE = 0.05;
     static final String SAVE_PROPERTY = "lockstep.saveBaseline";
 
-    private static final int DEFAULT_SEEDS = 3;
     private static final String HOW_TO_SAVE = "run once with -D" + SAVE_PROPERTY + "=true, or call saveBaseline";
 
     private final Setup setup;
@@ -45,7 +44,7 @@ final class BaselineGate {
     }
 
     static BaselineResult save(Setup setup, Path file) {
-        return new BaselineGate(setup, file, "saveBaseline").write(false, false);
+        return new BaselineGate(setup, file, "saveBaseline").write(false, BaselineComparison.DEFAULT_TOLERANCE, false);
     }
 
     static BaselineResult compare(Setup setup, Path file, double tolerance, boolean isAll) {
@@ -54,7 +53,7 @@ final class BaselineGate {
                     "tolerance=" + tolerance + " must be at least 0 and below 1, such as 0.05 for 5 %");
         }
         BaselineGate gate = new BaselineGate(setup, file, "compareWithBaseline");
-        return Boolean.getBoolean(SAVE_PROPERTY) ? gate.write(isAll, true) : gate.check(isAll, tolerance);
+        return Boolean.getBoolean(SAVE_PROPERTY) ? gate.write(isAll, tolerance, true) : gate.check(isAll, tolerance);
     }
 
     private GateChoice choice(SweepExecution execution, boolean isAll) {
@@ -63,15 +62,19 @@ final class BaselineGate {
                 : GateChoice.of("measure", setup.metrics(), execution.plan().metrics());
     }
 
-    private BaselineResult write(boolean isAll, boolean replacesComparison) {
+    private BaselineResult write(boolean isAll, double tolerance, boolean replacesComparison) {
         requireWritable();
         InputFiles.requireKept(file);
         SavedBaseline.requireReplaceable(file);
-        SweepExecution execution = setup.prepare(setup.seedsOrFirst(DEFAULT_SEEDS))
+        SweepExecution execution = setup.prepare(setup.seedsOrFirst(BaselineSeeds.MIN_SEEDS))
                 .measuring(setup.selection().withSampledAmong(name -> isAll));
         GateChoice choice = choice(execution, isAll);
+        Thresholds thresholds = validated(execution);
+        BaselineSeeds seeds = setup.seeds == null
+                ? BaselineSeeds.choose(execution, choice, tolerance, setup.workers())
+                : BaselineSeeds.given(execution);
         SweepOutput output =
-                BaselineSaveOutput.ofGrid(execution, choice.names(), file.toString(), (recorder, outcome) -> {
+                BaselineSaveOutput.ofGrid(seeds, choice.names(), file.toString(), (recorder, outcome) -> {
                     if (replacesComparison) {
                         // a build that sets the property by mistake must not turn green
                         outcome.failed(
@@ -81,19 +84,21 @@ final class BaselineGate {
                     baseline.write(file);
                     return baseline;
                 });
-        return new BaselineResult(run(execution, output), List.of());
+        return new BaselineResult(run(seeds.execution(), thresholds, output), List.of());
     }
 
-    private Outcome run(SweepExecution execution, SweepOutput output) {
-        Path directory = setup.directory == null ? null : setup.directory.toAbsolutePath();
-        if (directory != null && Files.exists(directory.resolve(SweepFolder.SWEEP_JSON))) {
+    /** Rejects a directory that is in use, and returns the thresholds. */
+    private Thresholds validated(SweepExecution execution) {
+        if (setup.directory != null && Files.exists(setup.directory.resolve(SweepFolder.SWEEP_JSON))) {
             throw new IllegalArgumentException(
                     "saveTo=" + setup.directory + " must not contain another sweep: choose a new directory");
         }
-        SweepTask task = new SweepTask(execution, output)
-                .evaluating(Thresholds.parse(
-                        "threshold", setup.thresholds, execution.plan().metrics()))
-                .savingTo(directory, false);
+        return Thresholds.parse("threshold", setup.thresholds, execution.plan().metrics());
+    }
+
+    private Outcome run(SweepExecution execution, Thresholds thresholds, SweepOutput output) {
+        Path directory = setup.directory == null ? null : setup.directory.toAbsolutePath();
+        SweepTask task = new SweepTask(execution, output).evaluating(thresholds).savingTo(directory, false);
         return StudyRunner.run(task, new JavaEntryPoint("baseline"));
     }
 
@@ -117,6 +122,7 @@ final class BaselineGate {
         BaselineComparison comparison = grid.comparison(tolerance);
         Outcome outcome = run(
                 execution,
+                validated(execution),
                 new BaselineOutput(grid.shared(), grid.edits(), comparison, execution, result -> Optional.empty()));
         if (stored.costs() != null) {
             outcome.summary()

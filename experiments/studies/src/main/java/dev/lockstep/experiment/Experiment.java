@@ -1,5 +1,6 @@
 package dev.lockstep.experiment;
 
+import dev.lockstep.bench.BaselineComparison;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.saturation.SaturationPlan;
 import dev.lockstep.scenario.Scenario;
@@ -265,7 +266,7 @@ public final class Experiment {
 
     /**
      * Runs every cell and arm, and saves all their metrics as {@code lockstep baseline save} does. The baseline gates on the
-     * metrics of {@link #measure}, or else on the headline metrics. The default seeds are 1 to 3. If
+     * metrics of {@link #measure}, or else on the headline metrics. Unless {@link #seeds} are set, it takes 3 to 100, as those metrics need. If
      * a check fails or remains undecided, the file is left as it was, and the result does not pass.
      *
      * @throws IllegalArgumentException if the file cannot be written
@@ -276,7 +277,7 @@ public final class Experiment {
 
     /** Like {@link #compareWithBaseline(Path, double)}, with a tolerance of 5 %. */
     public BaselineResult compareWithBaseline(Path file) {
-        return compareWithBaseline(file, BaselineGate.DEFAULT_TOLERANCE);
+        return compareWithBaseline(file, BaselineComparison.DEFAULT_TOLERANCE);
     }
 
     /**

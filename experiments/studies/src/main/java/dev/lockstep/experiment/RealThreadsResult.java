@@ -1,5 +1,6 @@
 package dev.lockstep.experiment;
 
+import dev.lockstep.scenario.real.ResourceValues;
 import com.google.common.collect.Lists;
 import dev.lockstep.metric.HeapProbing;
 import dev.lockstep.metric.MetricRegistry;
@@ -160,12 +161,12 @@ public final class RealThreadsResult extends StudyResult<RealThreadsResult> {
         /**
          * Returns the mean on real threads. With several seeds, it has a 95% confidence interval.
          *
-         * @throws AssertionError if other processes interfered with a run
+         * @throws AssertionError if other processes interfered with a run, unless the metric is an amount of memory or threads
          * @throws NoSuchElementException unless every run has a value
          */
         public Estimate estimate(Metric metric) {
             RealCell cell = passed();
-            if (cell.isInvalid()) {
+            if (cell.isInvalid() && ResourceValues.dependsOnSpeed(metric.name())) {
                 throw unsound(cell);
             } else if (cell.isDistorted(metric)) {
                 throw new NoSuchElementException(

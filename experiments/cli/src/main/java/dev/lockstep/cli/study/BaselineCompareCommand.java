@@ -40,7 +40,8 @@ import picocli.CommandLine.Parameters;
             "Simulation is deterministic, so any difference in events is a change in behaviour. A gated metric",
             "regresses if it worsens by more than the tolerance and its 95%% confidence interval across seeds",
             "is on the worse side. A missing metric, or a change in one without a registered direction, also",
-            "counts.",
+            "counts. The result is undecided, with exit code 4, if the mean is worse but the seeds disagree,",
+            "or if the interval reaches beyond twice the tolerance.",
             "",
             "CPU time per event is noisy. It regresses if the median across JVMs worsens by more than the",
             "tolerance, and both the Mann-Whitney test and the bootstrap find the change significant.",
@@ -112,7 +113,7 @@ public final class BaselineCompareCommand extends Subcommand {
                 .recording(
                         baseline.metricsToCompare(gate.selection(inputs.measures(), cases.plan())),
                         cases.plan()::metrics));
-        GateChoice choice = gate.choice(inputs.measures(), execution.plan());
+        GateChoice choice = gate.choice(inputs.measures(), execution);
         choice.withoutValues(baseline).ifPresent(missing -> {
             throw new InvalidInputException(
                     GateOptions.MEASURE + " must name metrics with values, but " + name + " has " + missing);

@@ -1,5 +1,7 @@
 package dev.lockstep.cli.study;
 
+import dev.lockstep.bench.BaselineComparison;
+import dev.lockstep.bench.BaselineSeeds;
 import dev.lockstep.bench.Baseline;
 import dev.lockstep.bench.BaselineRecorder;
 import dev.lockstep.bench.BenchSuite;
@@ -56,7 +58,7 @@ public final class BaselineSaveCommand extends Subcommand {
             .describing(
                     Setting.SCENARIO,
                     "A YAML file, a protocol, or a name from 'lockstep list experiments'. Default: a suite.")
-            .describing(Setting.SEEDS, "Seeds per case, such as 1..10. Default: 1..3.")
+            .describing(Setting.SEEDS, "Seeds per case, such as 1..10. Default: as many as the gated metrics need, from 3 to 100.")
             .describing(Setting.MEASURE, GateOptions.MEASURE_HELP)
             .describing(
                     Setting.THRESHOLD,
@@ -112,16 +114,16 @@ public final class BaselineSaveCommand extends Subcommand {
         Seeds seeds = Seeds.parse(inputs.seeds().orElse(SuiteSelection.DEFAULT_SEEDS));
         SweepExecution execution = measuring(inputs.cellsOfBaseline(inputs.entry(), inputs.assignments(), inputs.arms())
                 .prepare(seeds));
-        GateChoice choice = gate.choice(inputs.measures(), execution.plan());
+        GateChoice choice = gate.choice(inputs.measures(), execution);
         CaseRuns runs = new CaseRuns(execution, inputs.thresholds(), inputs, session);
-
-        SweepOutput output = BaselineSaveOutput.ofGrid(execution, choice.names(), place.text(), (recorder, outcome) -> {
+        BaselineSeeds chosen = seeds(execution, choice);
+        SweepOutput output = BaselineSaveOutput.ofGrid(chosen, choice.names(), place.text(), (recorder, outcome) -> {
             Costs costs = measureCosts(execution.plan(), repeat, outcome.summary());
             Baseline baseline = choice.forSaving(GateOptions.MEASURE, recorder.gridBaseline(costs));
             place.save(new SavedBaseline(baseline, null, scenarioOrigin().orElse(null)));
             return baseline;
         });
-        return runs.run(output, execution.plan().name());
+        return runs.run(chosen.execution(), output, execution.plan().name());
     }
 
     /** Returns what a baseline needs to read the scenario again, unless it came from a pipe. */
@@ -146,25 +148,32 @@ public final class BaselineSaveCommand extends Subcommand {
         }
         BenchSuite suite = selection.suite(inputs.assignments()).withoutAlone();
         SweepExecution execution = measuring(selection.execution(suite, inputs));
-        GateChoice choice = gate.choice(inputs.measures(), execution.plan());
+        GateChoice choice = gate.choice(inputs.measures(), execution);
         CaseRuns runs = new CaseRuns(execution, inputs.thresholds(), inputs, session);
 
+        BaselineSeeds chosen = selection.isQuick() ? BaselineSeeds.given(execution) : seeds(execution, choice);
         BenchOutput bench = new BenchOutput(
                 suite,
-                execution,
+                chosen.execution(),
                 Spawning.measure(suite),
                 (one, more) -> selection.rerunArguments(one, inputs, more),
                 null,
                 List.of());
-        BaselineRecorder recorder = new BaselineRecorder(execution.plan(), suite);
-        SweepOutput output = new BaselineSaveOutput(bench, recorder, place.text(), (result, outcome) -> {
+        BaselineRecorder recorder = new BaselineRecorder(chosen.execution().plan(), suite);
+        SweepOutput output = new BaselineSaveOutput(bench, recorder, place.text(), chosen.imprecise(), (result, outcome) -> {
             Costs costs = measureCosts(result.plan(), repeat, outcome.summary());
             Baseline baseline = choice.forSaving(GateOptions.MEASURE, recorder.baseline(costs));
             place.save(new SavedBaseline(
                     baseline, selection.origin(inputs.assignments()).orElse(null), null));
             return Optional.of(baseline);
         });
-        return runs.run(output, selection.name());
+        return runs.run(chosen.execution(), output, selection.name());
+    }
+
+    private BaselineSeeds seeds(SweepExecution cases, GateChoice choice) {
+        return inputs.seeds().isPresent()
+                ? BaselineSeeds.given(cases)
+                : BaselineSeeds.choose(cases, choice, BaselineComparison.DEFAULT_TOLERANCE, inputs.workers());
     }
 
     private void apply(List<String> assignments) {

@@ -52,13 +52,18 @@ final class CaseRuns {
 
     /** Runs the cases, records them under a name, and returns the exit code. */
     int run(SweepOutput output, String name) {
-        SweepPlan plan = execution.plan();
-        SweepTask task = new SweepTask(execution, output)
+        return run(execution, output, name);
+    }
+
+    /** Like {@link #run(SweepOutput, String)}, for the same cases with other seeds. */
+    int run(SweepExecution cases, SweepOutput output, String name) {
+        SweepPlan plan = cases.plan();
+        SweepTask task = new SweepTask(cases, output)
                 .named(name)
                 .evaluating(thresholds)
                 .savingTo(inputs.out(), false);
         List<String> measures =
                 MetricConstants.select(inputs.measures(), plan::metrics).names();
-        return ExitCode.of(SweepExport.run(task, plan, exports, measures, execution.workers(), session), session);
+        return ExitCode.of(SweepExport.run(task, plan, exports, measures, cases.workers(), session), session);
     }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.cli.study;
 
+import dev.lockstep.sweep.SweepExecution;
 import dev.lockstep.bench.GateChoice;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.metric.MetricConstants;
@@ -23,12 +24,12 @@ final class GateOptions {
         return MetricConstants.select(measures, plan::metrics).withSampledAmong(name -> isAll);
     }
 
-    GateChoice choice(List<String> measures, SweepPlan plan) {
+    GateChoice choice(List<String> measures, SweepExecution cases) {
         if (isAll && !measures.isEmpty()) {
             throw new InvalidInputException("--all-metrics cannot be combined with " + MEASURE);
         }
         return isAll
                 ? GateChoice.ALL
-                : GateChoice.of(MEASURE, selection(measures, plan).names(), plan.metrics());
+                : GateChoice.of(MEASURE, selection(measures, cases.plan()).names(), cases.metrics());
     }
 }

@@ -164,7 +164,7 @@ public final class BaselineReport {
     private List<String> doubts() {
         return Stream.of(
                         naming(
-                                "INCONCLUSIVE: worse on average, but more seeds must confirm it",
+                                "INCONCLUSIVE: the runs vary too much to confirm or exclude a regression",
                                 cases,
                                 (one, note) -> note.kind() == Kind.INCONCLUSIVE),
                         naming(
@@ -247,6 +247,10 @@ public final class BaselineReport {
 
     private List<String> notes() {
         List<String> notes = new ArrayList<>();
+        if (!names(cases, (one, note) -> note.kind() == Kind.INCONCLUSIVE).isEmpty()) {
+            notes.add(Wrapping.labelled(
+                    "to decide", "save the baseline again from before the change, with more seeds or longer runs"));
+        }
         addNote(
                 notes,
                 Kind.INTERFERENCE,
@@ -266,14 +270,9 @@ public final class BaselineReport {
     }
 
     private List<String> gates() {
-        List<String> lines = new ArrayList<>();
-        if (cases.size() > realCases.size()) {
-            lines.add(gateLine(gated.stream()
-                    .filter(one -> !realCases.contains(one.gated().name()))
-                    .map(GatedCase::gate)));
-        }
-        if (!realCases.isEmpty()) {
-            lines.add("real cases compare only throughput, median latency and the main resources, beyond their noise");
+        List<String> lines = new ArrayList<>(List.of(gateLine(gated.stream().map(GatedCase::gate))));
+        if (gated.stream().anyMatch(one -> one.gate() == null && realCases.contains(one.gated().name()))) {
+            lines.add("real cases compare only throughput, median latency and the main resources");
         }
         return lines;
     }

@@ -1,5 +1,6 @@
 package dev.lockstep.study.baseline;
 
+import dev.lockstep.bench.BaselineSeeds;
 import dev.lockstep.bench.Baseline;
 import dev.lockstep.bench.BaselineCase;
 import dev.lockstep.bench.BaselineRecorder;
@@ -22,6 +23,7 @@ import java.util.function.BiFunction;
  * The output of a sweep whose runs are also saved as a baseline, unless it is interrupted or does not meet its thresholds.
  *
  * @param place the file or name of the baseline
+ * @param imprecise the gated metrics that needed more seeds than the budget allowed
  * @param save returns the baseline that it saved, or adds to the outcome why it saved none
  */
 @Internal
@@ -29,6 +31,7 @@ public record BaselineSaveOutput(
         SweepOutput shown,
         BaselineRecorder recorder,
         String place,
+        List<String> imprecise,
         BiFunction<SweepResult, Outcome, Optional<Baseline>> save)
         implements SweepOutput {
 
@@ -39,12 +42,13 @@ public record BaselineSaveOutput(
      * @param save saves the runs of the recorder, and returns that baseline
      */
     public static BaselineSaveOutput ofGrid(
-            SweepExecution execution,
+            BaselineSeeds seeds,
             List<String> measures,
             String place,
             BiFunction<BaselineRecorder, Outcome, Baseline> save) {
+        SweepExecution execution = seeds.execution();
         BaselineRecorder recorder = new BaselineRecorder(execution.plan());
-        return new BaselineSaveOutput(new SweepStudy(execution, measures), recorder, place, (result, outcome) -> {
+        return new BaselineSaveOutput(new SweepStudy(execution, measures), recorder, place, seeds.imprecise(), (result, outcome) -> {
             if (!result.checks().allPassed()) {
                 outcome.failed(notSaved("not all checks passed", place));
                 return Optional.empty();
@@ -87,6 +91,7 @@ public record BaselineSaveOutput(
                             .answer(List.of(BaselineReport.gateLine(
                                     saved.cases().stream().map(BaselineCase::gate))))
                             .findings(lowerBounds(saved, result.plan()))
+.findings(spentBudget())
                             .commands(List.of(Wrapping.labelled("baseline", place))));
         }
         return outcome;
@@ -95,6 +100,15 @@ public record BaselineSaveOutput(
     @Override
     public Optional<List<RunThreshold>> thresholdsOf(SweepRun run) {
         return shown.thresholdsOf(run);
+    }
+
+    private List<String> spentBudget() {
+        return imprecise.isEmpty()
+                ? List.of()
+                : List.of(Wrapping.labelled(
+                        "seeds",
+                        "the budget allows too few for these metrics, so a changed run may be inconclusive; use longer runs or set the seeds: "
+                                + BaselineReport.abbreviated(imprecise)));
     }
 
     private static List<String> lowerBounds(Baseline saved, SweepPlan plan) {
