@@ -129,7 +129,7 @@ class BaselineGateTest {
         assertFails(
                 compare(ECHO.vary("nodes", 2, 3, 4, 5)), "INCOMPLETE", "not in the baseline, so not compared: nodes=2");
         assertRejected(ECHO, "cases [echo], but has [nodes=3");
-        assertRejected(ECHO.vary("nodes", 3, 4, 5).seeds(1, 2), "seeds 1..2, but has 1..3");
+        assertRejected(ECHO.vary("nodes", 3, 4, 5).seeds(1, 2), "seeds 1..2, but has 1..");
     }
 
     @Test

@@ -5,8 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.metric.Metrics;
 import dev.lockstep.workload.Workloads;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -64,6 +69,47 @@ class StudyTest {
         assertThat(study.toString()).containsSubsequence(expected).endsWith(expected[0]);
         assertThat(page).content().containsSubsequence(expected);
         assertThatThrownBy(study::assertPassed).hasMessageStartingWith(expected[0]);
+    }
+
+    @Tag("ci")
+    @Test
+    void markdownHasEachTableOnceAndItsFiguresAsFiles() throws IOException {
+        ExperimentResult result = SIZES.run();
+        DataTable own = result.table(Metrics.MESSAGES).rename("messages", "my traffic");
+        Path page = directory.resolve("my study.md");
+
+        Study.titled("Sizes")
+                .section("Latency", "Flat.", result)
+                .claim("Advice", "Stay small.", own.means(), () -> true)
+                .figure(own.plot("nodes").title("My figure"))
+                .report(page)
+                .assertPassed();
+
+        String text = Files.readString(page);
+        assertThat(text).containsSubsequence("Advice: Stay small.", "## Advice", "my traffic", "![My figure]");
+        assertThat(text.lines().filter(line -> line.startsWith("| ---"))).hasSize(2);
+        assertThat(Pattern.compile("]\\(<(.+)>\\)").matcher(text).results())
+                .hasSizeGreaterThan(1)
+                .allSatisfy(link -> assertThat(
+                                directory.resolve(URI.create(link.group(1)).getPath()))
+                        .content()
+                        .contains("<svg"));
+    }
+
+    @Test
+    void aTableOrFigureOfRunsThatDidNotPassFailsTheStudy() {
+        DataTable slow = SIZES.threshold("latency.p50<1us").run().table(Metrics.LATENCY_P50);
+        Study empty = Study.titled("Sizes");
+
+        for (Study study : List.of(
+                empty.section("Advice", "Fast.", slow),
+                empty.section("Advice", "Fast.", slow.plot("nodes").logY()),
+                empty.section("Advice", "Fast.", SIZES.run()).figure(slow.plot("nodes")))) {
+            assertThat(study.toString()).contains("UNSUPPORTED").doesNotContain("all results passed");
+            assertThatThrownBy(study::assertPassed).hasMessageContaining("THRESHOLD");
+        }
+        assertThat(empty.claim("Advice", "Fast.", slow, () -> true).toString()).doesNotContain("Fast.");
+        assertThatThrownBy(() -> empty.figure(slow.plot("nodes"))).hasMessageContaining("must follow a section");
     }
 
     @Test

@@ -1,28 +1,28 @@
 package dev.lockstep.bench;
 
-import java.util.ArrayList;
-import java.util.concurrent.CancellationException;
-import dev.lockstep.sweep.Cell;
-import org.apache.commons.math3.distribution.ChiSquaredDistribution;
-import dev.lockstep.scenario.progress.ConsoleProgress;
-import java.util.stream.IntStream;
-import dev.lockstep.node.Internal;
-import java.util.List;
 import com.google.common.collect.Lists;
-import java.util.Map;
 import com.google.common.collect.Maps;
-import dev.lockstep.metric.MetricRegistry;
-import java.util.Objects;
-import dev.lockstep.sweep.Seeds;
-import org.apache.commons.math3.stat.descriptive.StatisticalSummary;
-import java.util.stream.Stream;
 import com.google.common.collect.Streams;
+import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.node.Internal;
+import dev.lockstep.scenario.progress.ConsoleProgress;
 import dev.lockstep.statistics.StudentQuantiles;
-import org.apache.commons.math3.stat.descriptive.SummaryStatistics;
+import dev.lockstep.sweep.Cell;
+import dev.lockstep.sweep.Seeds;
 import dev.lockstep.sweep.SweepExecution;
 import dev.lockstep.sweep.SweepResult;
 import dev.lockstep.sweep.SweepRun;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.concurrent.CancellationException;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.commons.math3.distribution.ChiSquaredDistribution;
+import org.apache.commons.math3.stat.descriptive.StatisticalSummary;
+import org.apache.commons.math3.stat.descriptive.SummaryStatistics;
 
 /**
  * The seeds of a new baseline: as many as its gated metrics need, so that a change which only reshuffles the runs passes.
@@ -57,7 +57,8 @@ public record BaselineSeeds(SweepExecution execution, List<String> imprecise) {
         if (!cases.isSimulatedLocally()) {
             return given(cases);
         }
-        try (ConsoleProgress progress = new ConsoleProgress("baseline " + cases.plan().title()).ticking()) {
+        try (ConsoleProgress progress =
+                new ConsoleProgress("baseline " + cases.plan().title()).ticking()) {
             Pilot pilot = new Pilot(cases, gate, tolerance, workers, progress);
             int wanted = MIN_SEEDS;
             while (pilot.seeds < wanted) {
@@ -78,7 +79,8 @@ public record BaselineSeeds(SweepExecution execution, List<String> imprecise) {
         double variance =
                 sample.getVariance() * freedom / new ChiSquaredDistribution(freedom).inverseCumulativeProbability(0.05);
         return IntStream.rangeClosed(MIN_SEEDS, MAX_SEEDS)
-                .filter(seeds -> StudentQuantiles.of(seeds - 1, 0.975) * Math.sqrt(2 * variance / seeds) <= PRECISION * amount)
+                .filter(seeds ->
+                        StudentQuantiles.of(seeds - 1, 0.975) * Math.sqrt(2 * variance / seeds) <= PRECISION * amount)
                 .findFirst()
                 .orElse(Integer.MAX_VALUE);
     }
@@ -104,10 +106,11 @@ public record BaselineSeeds(SweepExecution execution, List<String> imprecise) {
 
         void runUpTo(int last) {
             long total = (long) last * cases.plan().cells().size();
-            SweepResult result = cases.withSeeds(Seeds.range(seeds + 1, last), workers).run(run -> {
-                runs.add(run);
-                progress.reached(runs.size(), total, "");
-            });
+            SweepResult result = cases.withSeeds(Seeds.range(seeds + 1, last), workers)
+                    .run(run -> {
+                        runs.add(run);
+                        progress.reached(runs.size(), total, "");
+                    });
             if (!result.isComplete()) {
                 throw new CancellationException("interrupted");
             }
@@ -117,7 +120,9 @@ public record BaselineSeeds(SweepExecution execution, List<String> imprecise) {
                 BaselineRecorder recorder = new BaselineRecorder(withSeeds().plan());
                 runs.forEach(recorder::completed);
                 Streams.forEachPair(
-                        gate.applyTo(recorder.gridBaseline(null)).cases().stream(), cases.plan().cells().stream(), this::estimate);
+                        gate.applyTo(recorder.gridBaseline(null)).cases().stream(),
+                        cases.plan().cells().stream(),
+                        this::estimate);
             }
         }
 
@@ -131,8 +136,10 @@ public record BaselineSeeds(SweepExecution execution, List<String> imprecise) {
                         .flatMap(run -> Stream.ofNullable(run.figures().get(name)))
                         .forEach(sample::addValue);
                 if (sample.getN() == seeds) {
-                    Tolerance allowed = new Tolerance(metrics.withReported(List.of(name)).require(name), tolerance, one.gate() != null, 0);
-                    neededByMetric.merge(name, BaselineSeeds.needed(sample, allowed.amount(sample.getMean())), Math::max);
+                    Tolerance allowed = new Tolerance(
+                            metrics.withReported(List.of(name)).require(name), tolerance, one.gate() != null, 0);
+                    neededByMetric.merge(
+                            name, BaselineSeeds.needed(sample, allowed.amount(sample.getMean())), Math::max);
                 }
             }
         }
@@ -148,7 +155,8 @@ public record BaselineSeeds(SweepExecution execution, List<String> imprecise) {
         }
 
         List<String> imprecise() {
-            return List.copyOf(Maps.filterValues(neededByMetric, needed -> needed > seeds).keySet());
+            return List.copyOf(
+                    Maps.filterValues(neededByMetric, needed -> needed > seeds).keySet());
         }
 
         private SweepExecution withSeeds() {
@@ -160,7 +168,9 @@ public record BaselineSeeds(SweepExecution execution, List<String> imprecise) {
                     .reusing(Lists.transform(
                             runs,
                             run -> new SweepRun(
-                                    run.cell().index() * seeds + (int) run.result().seed() - 1,
+                                    run.cell().index() * seeds
+                                            + (int) run.result().seed()
+                                            - 1,
                                     run.cell(),
                                     run.result(),
                                     run.faults(),

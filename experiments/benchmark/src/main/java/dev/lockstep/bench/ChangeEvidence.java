@@ -2,8 +2,8 @@ package dev.lockstep.bench;
 
 import dev.lockstep.comparison.Difference;
 import dev.lockstep.metric.Grader;
-import java.util.stream.IntStream;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * What the runs show about the change of one metric.

@@ -7,7 +7,6 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Metric;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiPredicate;
 
 /**
  * The metrics that a user wants a baseline to gate on. Changes of the others are only listed.
@@ -53,7 +52,8 @@ public record GateChoice(List<String> names, boolean isAll) {
                         .toList()
                 : metrics.headlines().stream()
                         .filter(name -> isCompared(metrics.require(name)))
-                        .filter(name -> one.hasValue(name) || MetricRegistry.common().find(name).isEmpty())
+                        .filter(name -> one.hasValue(name)
+                                || MetricRegistry.common().find(name).isEmpty())
                         .toList();
         return one.withGate(gate.stream().anyMatch(one::hasValue) ? gate : null);
     }
@@ -73,12 +73,9 @@ public record GateChoice(List<String> names, boolean isAll) {
      * @throws InvalidInputException if a selected metric or a case could never fail
      */
     public Baseline forSaving(String source, Baseline baseline) {
-        unmeasured(baseline)
-                .or(() -> withoutValues(baseline))
-                .ifPresent(missing -> {
-                    throw new InvalidInputException(
-                            source + " must name metrics with values, but the runs have " + missing);
-                });
+        unmeasured(baseline).or(() -> withoutValues(baseline)).ifPresent(missing -> {
+            throw new InvalidInputException(source + " must name metrics with values, but the runs have " + missing);
+        });
         return applyTo(baseline);
     }
 

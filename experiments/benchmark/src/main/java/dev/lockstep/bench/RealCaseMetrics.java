@@ -1,8 +1,8 @@
 package dev.lockstep.bench;
 
-import java.util.List;
 import dev.lockstep.metric.ResourceMetrics;
 import dev.lockstep.scenario.real.ResourceValues;
+import java.util.List;
 
 /** The metrics that a baseline compares for a case on real threads or processes, unless the user selects others. */
 final class RealCaseMetrics {

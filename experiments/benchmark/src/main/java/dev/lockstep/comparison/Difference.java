@@ -1,14 +1,14 @@
 package dev.lockstep.comparison;
 
-import dev.lockstep.statistics.StudentQuantiles;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.primitives.Doubles;
 import dev.lockstep.node.Internal;
+import dev.lockstep.statistics.StudentQuantiles;
 import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.Measured;
-import com.google.common.primitives.Doubles;
-import org.apache.commons.math3.stat.inference.TTest;
 import java.util.List;
 import java.util.Map;
+import org.apache.commons.math3.stat.inference.TTest;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,18 +97,17 @@ public record Difference(
                 new Estimate(runs, paired.difference.mean(), deviation, halfWidth),
                 paired.relative,
                 null,
-                deviation == 0 ? paired.probability : new TTest().homoscedasticTTest(Doubles.toArray(first), Doubles.toArray(other)),
+                deviation == 0
+                        ? paired.probability
+                        : new TTest().homoscedasticTTest(Doubles.toArray(first), Doubles.toArray(other)),
                 null,
                 paired.firstEstimate,
                 paired.otherEstimate);
     }
 
-    /**
-     * Returns false if a lower bound leaves the sign of the difference open. Also false if the interval is unreliable, unless at
-     * least six pairs of runs all differ in the same direction.
-     */
+    /** Returns false if the interval is unreliable, or a lower bound leaves the sign of the difference open. */
     public boolean hasTest() {
-        return (difference.unreliable() == null || probability < 1) && PairedSample.hasSign(difference.bound(), difference.mean());
+        return difference.unreliable() == null && PairedSample.hasSign(difference.bound(), difference.mean());
     }
 
     /** Returns whether the difference is significant at the 5% level. */

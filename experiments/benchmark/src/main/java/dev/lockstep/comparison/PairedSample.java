@@ -93,21 +93,7 @@ final class PairedSample {
                 isBound ? null : ratio(Math.sqrt(first.variance() + other.variance()), deviation),
                 ofFirst,
                 ofOther);
-        if (difference.hasTest()) {
-            return difference.withPValue(pValue(Math.abs(mean) - cliffs(), deviation));
-        }
-        return hasSign(estimate.bound(), mean) && signTest() < Difference.SIGNIFICANCE_LEVEL
-                ? difference.withPValue(Math.max(signTest(), pValue(mean, deviation)))
-                : difference;
-    }
-
-    /**
-     * Returns the p-value of the sign test if all pairs differ in one direction, and otherwise 1. That test assumes no
-     * distribution, so it holds although the seeds may have missed a mode.
-     */
-    private double signTest() {
-        boolean isUnanimous = differences.getMin() > 0 || differences.getMax() < 0;
-        return isUnanimous ? Math.scalb(2.0, -bySeed.size()) : 1;
+        return difference.hasTest() ? difference.withPValue(pValue(Math.abs(mean) - cliffs(), deviation)) : difference;
     }
 
     /**

@@ -1,17 +1,15 @@
 package dev.lockstep.sweep;
 
-import java.util.stream.Collectors;
-import dev.lockstep.scenario.Deployment;
-import dev.lockstep.groups.GroupIds;
-import dev.lockstep.protocol.PreferredLeaders;
-import dev.lockstep.scenario.Protocols;
-import java.util.Set;
 import com.google.common.base.Splitter;
+import dev.lockstep.groups.GroupIds;
 import dev.lockstep.measure.LatencyCliffs;
 import dev.lockstep.measure.LatencyPercentile;
 import dev.lockstep.measure.LatencyStatistic;
 import dev.lockstep.network.Topology;
+import dev.lockstep.protocol.PreferredLeaders;
+import dev.lockstep.scenario.Deployment;
 import dev.lockstep.scenario.MetricSelection;
+import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.WindowResult;
@@ -23,6 +21,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -38,7 +38,9 @@ record IntervalRisks(List<String> causes, Map<String, Double> cliffMillis) {
 
     static IntervalRisks of(Scenario scenario, RunResult result) {
         List<String> causes = new ArrayList<>();
-        if (result.measures().getOrDefault("elections", 0).doubleValue() > 0 && spansRegions(scenario) && !isLeaderPinned(scenario, result)) {
+        if (result.measures().getOrDefault("elections", 0).doubleValue() > 0
+                && spansRegions(scenario)
+                && !isLeaderPinned(scenario, result)) {
             causes.add(LEADER_LATENCY);
             if (hasClosedLoop(scenario.workload())) {
                 causes.add(LEADER_THROUGHPUT);

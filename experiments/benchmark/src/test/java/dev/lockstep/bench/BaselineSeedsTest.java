@@ -1,14 +1,15 @@
 package dev.lockstep.bench;
 
-import dev.lockstep.sweep.Arms;
-import java.util.List;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.sweep.Arms;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.sweep.SweepExecution;
 import dev.lockstep.sweep.SweepSink;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 class BaselineSeedsTest {
     private static final GateChoice THROUGHPUT = new GateChoice(List.of("operationsPerSecond"), false);
@@ -38,7 +39,10 @@ class BaselineSeedsTest {
         assertThat(chosen.count()).isBetween(4, 30);
         assertThat(seeds.imprecise()).isEmpty();
         assertThat(seeds.execution().run(SweepSink.NONE).fingerprint())
-                .isEqualTo(cases("POISSON").withSeeds(chosen, 1).run(SweepSink.NONE).fingerprint());
+                .isEqualTo(cases("POISSON")
+                        .withSeeds(chosen, 1)
+                        .run(SweepSink.NONE)
+                        .fingerprint());
     }
 
     @Tag("ci")

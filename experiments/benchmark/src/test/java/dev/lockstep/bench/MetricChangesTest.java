@@ -223,7 +223,9 @@ class MetricChangesTest {
                 new BaselineCase("case", NullNode.instance, List.of(before), revisions(), null, List.of(name));
         List<MetricChanges.Pair> pairs = List.of(new MetricChanges.Pair(before, realRun(name, 30, 1)));
 
-        assertThat(new MetricChanges(baseline, pairs, METRICS, 0.05).changes()).singleElement().matches(Change::isWorse);
+        assertThat(new MetricChanges(baseline, pairs, METRICS, 0.05).changes())
+                .singleElement()
+                .matches(Change::isWorse);
     }
 
     @ParameterizedTest

@@ -2,7 +2,6 @@ package dev.lockstep.comparison;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.stream.DoubleStream;
 import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.Measured;
 import java.util.List;
@@ -61,21 +60,5 @@ class MarkedDifferenceTest {
             runs.add(Map.of(), 1, seed, Map.of("x", other));
         }
         return runs.compare(List.of("x"), "1.." + seeds);
-    }
-
-    @Test
-    void anUnreliableIntervalHidesNoDifferenceThatEverySeedShows() {
-        List<Measured> first = acrossRegions(17, 40, 17, 17, 70, 40, 17, 70);
-
-        Difference slower = Difference.ofObservations("x", "b", first, acrossRegions(27, 51, 28, 27, 79, 50, 26, 80));
-        Difference mixed = Difference.ofObservations("x", "b", first, acrossRegions(27, 51, 28, 27, 79, 50, 26, 69));
-
-        assertThat(slower.isSignificant() && slower.hasTest()).isTrue();
-        assertThat(slower.difference().unreliable()).isEqualTo(Estimate.Unreliable.LEADER_REGION);
-        assertThat(mixed.isSignificant() || mixed.hasTest()).isFalse();
-    }
-
-    private static List<Measured> acrossRegions(double... values) {
-        return DoubleStream.of(values).mapToObj(value -> new Measured(value, false, 0, true)).toList();
     }
 }

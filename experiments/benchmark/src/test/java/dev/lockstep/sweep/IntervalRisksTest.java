@@ -3,13 +3,13 @@ package dev.lockstep.sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class IntervalRisksTest {
     /** A read takes 10 ms, and a write about 25. */
@@ -58,7 +58,8 @@ class IntervalRisksTest {
                 "[] | [] | true",
                 "[2, 1, 1] | [{crash: {node: 0, at: 6s}}] | true"
             })
-    void latencyDependsOnChanceUnlessPrioritiesKeepTheLeaderInOneRegion(String priorities, String faults, boolean isMarked) {
+    void latencyDependsOnChanceUnlessPrioritiesKeepTheLeaderInOneRegion(
+            String priorities, String faults, boolean isMarked) {
         Map<String, Measured> metrics = metricsOf("""
                 protocol: raft
                 nodes: 3
@@ -69,6 +70,7 @@ class IntervalRisksTest {
                 duration: 12s
                 """.formatted(priorities, faults));
 
-        assertThat(Objects.requireNonNull(metrics.get("latencyP50Millis")).dependsOnLeader()).isEqualTo(isMarked);
+        assertThat(Objects.requireNonNull(metrics.get("latencyP50Millis")).dependsOnLeader())
+                .isEqualTo(isMarked);
     }
 }

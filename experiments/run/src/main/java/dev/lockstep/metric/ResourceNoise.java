@@ -65,7 +65,8 @@ public record ResourceNoise(double relative, double absolute, double batching) {
 
     /** Returns the sum of the errors that both sides state for a heap trend, or empty for any other metric. */
     public static Optional<Double> trendError(String name, Map<String, Double> before, Map<String, Double> now) {
-        return ResourceMetrics.errorOf(name).map(error -> before.getOrDefault(error, 0.0) + now.getOrDefault(error, 0.0));
+        return ResourceMetrics.errorOf(name)
+                .map(error -> before.getOrDefault(error, 0.0) + now.getOrDefault(error, 0.0));
     }
 
     /** Returns whether the values of a real run show that other processes interfered with it. */

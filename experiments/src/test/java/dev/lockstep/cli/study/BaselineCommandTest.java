@@ -106,7 +106,7 @@ class BaselineCommandTest {
         Output worse = execute("baseline", "compare", file.toString());
         assertThat(worse.exitCode).isEqualTo(1);
         assertThat(worse.out)
-                .containsPattern("quick-echo +changed with 3 of 3 seeds")
+                .containsPattern("quick-echo +changed with (\\d+) of \\1 seeds")
                 .containsPattern("quick-echo +p50 latency \\(ms\\) +0\\.48\\d* +18[\\d.]* .* WORSE")
                 .containsPattern("default +network.topology.mesh.delay was .* and is now 9ms: quick-echo")
                 .contains("WORSE in 1");

@@ -1,8 +1,8 @@
 package dev.lockstep.experiment;
 
-import dev.lockstep.bench.BaselineSeeds;
 import dev.lockstep.bench.Baseline;
 import dev.lockstep.bench.BaselineComparison;
+import dev.lockstep.bench.BaselineSeeds;
 import dev.lockstep.bench.GateChoice;
 import dev.lockstep.bench.GridBaseline;
 import dev.lockstep.bench.SavedBaseline;
@@ -73,17 +73,15 @@ final class BaselineGate {
         BaselineSeeds seeds = setup.seeds == null
                 ? BaselineSeeds.choose(execution, choice, tolerance, setup.workers())
                 : BaselineSeeds.given(execution);
-        SweepOutput output =
-                BaselineSaveOutput.ofGrid(seeds, choice.names(), file.toString(), (recorder, outcome) -> {
-                    if (replacesComparison) {
-                        // a build that sets the property by mistake must not turn green
-                        outcome.failed(
-                                "BASELINE SAVED, NOT COMPARED: commit it, and run again without -D" + SAVE_PROPERTY);
-                    }
-                    Baseline baseline = choice.forSaving("measure", recorder.gridBaseline(null));
-                    baseline.write(file);
-                    return baseline;
-                });
+        SweepOutput output = BaselineSaveOutput.ofGrid(seeds, choice.names(), file.toString(), (recorder, outcome) -> {
+            if (replacesComparison) {
+                // a build that sets the property by mistake must not turn green
+                outcome.failed("BASELINE SAVED, NOT COMPARED: commit it, and run again without -D" + SAVE_PROPERTY);
+            }
+            Baseline baseline = choice.forSaving("measure", recorder.gridBaseline(null));
+            baseline.write(file);
+            return baseline;
+        });
         return new BaselineResult(run(seeds.execution(), thresholds, output), List.of());
     }
 

@@ -6,6 +6,7 @@ import com.google.common.collect.Maps;
 import dev.lockstep.data.InputFiles;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.node.Internal;
+import dev.lockstep.page.Block;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.results.Frame;
 import dev.lockstep.results.Reshaping;
@@ -244,18 +245,21 @@ public final class DataTable {
      * @param y metrics of one unit; by default all columns
      */
     public Figure plot(String x, Metric... y) {
-        return new Figure(DataCharts.over(frame, x, orAll(y)));
+        return new Figure(DataCharts.over(frame, x, orAll(y))).ofRuns(whyNotPassed);
     }
 
     /** Like {@link #plot(String, Metric...)}, with a metric on the x axis. Each line follows time, or else the load, or else the last numeric label. */
     public Figure plot(Metric x, Metric... y) {
         return new Figure(DataCharts.against(
-                frame, x, orAll(y).stream().filter(metric -> !metric.equals(x)).toList()));
+                        frame,
+                        x,
+                        orAll(y).stream().filter(metric -> !metric.equals(x)).toList()))
+                .ofRuns(whyNotPassed);
     }
 
     /** Like {@link #plot(String, Metric...)}, with bars even if the values of x are numbers. */
     public Figure bars(String x, Metric... y) {
-        return new Figure(DataCharts.bars(frame, x, orAll(y)));
+        return new Figure(DataCharts.bars(frame, x, orAll(y))).ofRuns(whyNotPassed);
     }
 
     /**
@@ -264,17 +268,17 @@ public final class DataTable {
      * @throws IllegalArgumentException if the table has no row for each seed, as after {@link #means}
      */
     public Figure box(String x, Metric... y) {
-        return new Figure(DataCharts.boxes(frame, x, orAll(y)));
+        return new Figure(DataCharts.boxes(frame, x, orAll(y))).ofRuns(whyNotPassed);
     }
 
     /** Returns the means of a metric as colours over two labels, of which one may be {@code seconds}. Any other label gives further rows. */
     public Figure heatMap(String x, String y, Metric color) {
-        return new Figure(DataCharts.heatMap(frame, x, y, color));
+        return new Figure(DataCharts.heatMap(frame, x, y, color)).ofRuns(whyNotPassed);
     }
 
     /** Returns the cumulative distributions over the seeds, and over their periods or requests; by default of all columns. */
     public Figure cdf(Metric... metrics) {
-        return new Figure(DataCharts.cumulative(frame, orAll(metrics)));
+        return new Figure(DataCharts.cumulative(frame, orAll(metrics))).ofRuns(whyNotPassed);
     }
 
     private List<Metric> orAll(Metric... metrics) {
@@ -354,6 +358,15 @@ public final class DataTable {
         Figure.print(
                 file + ": ", recorded == null ? FrameFiles.write(frame, file, false) : QueryFiles.write(frame, file));
         return this;
+    }
+
+    /** Returns the rows for a page, with their legend and without charts. */
+    List<Block> blocks() {
+        return FrameFiles.blocks(frame);
+    }
+
+    Optional<String> whyNotPassed() {
+        return whyNotPassed;
     }
 
     static boolean hasExtension(Path file, String extension) {

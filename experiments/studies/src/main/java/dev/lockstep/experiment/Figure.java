@@ -32,6 +32,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /** A figure from a {@link DataTable}. Its axes are linear unless they are changed. Instances are immutable. */
 public final class Figure {
@@ -53,20 +54,28 @@ public final class Figure {
     private final FigureStyle style;
     private final AxisRange xRange;
     private final AxisRange yRange;
+    private final Optional<String> whyNotPassed;
 
     @Internal
     public Figure(Plot plot) {
-        this(plot.chart(), plot.text(), FigureStyle.DEFAULT, AxisRange.OF_DATA, AxisRange.OF_DATA);
+        this(plot.chart(), plot.text(), FigureStyle.DEFAULT, AxisRange.OF_DATA, AxisRange.OF_DATA, Optional.empty());
         requireLines(plot.chart().plotted().size());
     }
 
     @Internal
     public Figure(MapPlot plot) {
-        this(plot.map(), plot.text(), FigureStyle.DEFAULT, AxisRange.OF_DATA, AxisRange.OF_DATA);
+        this(plot.map(), plot.text(), FigureStyle.DEFAULT, AxisRange.OF_DATA, AxisRange.OF_DATA, Optional.empty());
         requireLines(plot.map().values().size());
     }
 
-    private Figure(Block data, FigureNotes text, FigureStyle style, AxisRange xRange, AxisRange yRange) {
+    private Figure(
+            Block data,
+            FigureNotes text,
+            FigureStyle style,
+            AxisRange xRange,
+            AxisRange yRange,
+            Optional<String> whyNotPassed) {
+        this.whyNotPassed = whyNotPassed;
         this.data = data;
         this.text = text;
         this.style = style;
@@ -112,7 +121,7 @@ public final class Figure {
 
     /** Returns a copy with a title above it. By default a figure has none, and leaves that to its caption. */
     public Figure title(String title) {
-        return new Figure(data, text, style.withTitle(title), xRange, yRange);
+        return new Figure(data, text, style.withTitle(title), xRange, yRange, whyNotPassed);
     }
 
     /**
@@ -122,7 +131,7 @@ public final class Figure {
      * @throws IllegalArgumentException unless both are from 120 to 2,000
      */
     public Figure size(int width, int height) {
-        return new Figure(data, text, style.withSize(width, height), xRange, yRange);
+        return new Figure(data, text, style.withSize(width, height), xRange, yRange, whyNotPassed);
     }
 
     /** Returns a copy with its legend elsewhere than at the top. An {@code .html} file needs it there, as a control. */
@@ -131,7 +140,7 @@ public final class Figure {
             throw new InvalidInputException(
                     "legend=" + place + " needs a figure with lines, bars or boxes, not a heat map");
         }
-        return new Figure(data, text, style.withLegend(place.name()), xRange, yRange);
+        return new Figure(data, text, style.withLegend(place.name()), xRange, yRange, whyNotPassed);
     }
 
     /**
@@ -140,12 +149,12 @@ public final class Figure {
      * @throws IllegalArgumentException unless the axis is numeric and {@code min < max}; on a logarithmic axis, unless both are above 0
      */
     public Figure xRange(double min, double max) {
-        return new Figure(data, text, style, new AxisRange(min, max), yRange);
+        return new Figure(data, text, style, new AxisRange(min, max), yRange, whyNotPassed);
     }
 
     /** Like {@link #xRange}, for the y axis. */
     public Figure yRange(double min, double max) {
-        return new Figure(data, text, style, xRange, new AxisRange(min, max));
+        return new Figure(data, text, style, xRange, new AxisRange(min, max), whyNotPassed);
     }
 
     /** Like {@link #save(Path)}. */
@@ -170,16 +179,30 @@ public final class Figure {
     public List<String> write(Path file) {
         requireFormat(file);
         InputFiles.requireKept(file);
-        FigureNotes notes = notes();
         if (ChartImage.FORMATS.contains(FrameFiles.extension(file))) {
-            return first(ChartImage.write(shown(), notes, style, file));
+            return first(ChartImage.write(shown(), notes(), style, file));
         }
+        PageFile.write(new Page(name(), "", List.of(new Section("Figure", blocks()))), file);
+        return List.of();
+    }
+
+    /** Returns the figure for a page, between its problems and its notes. */
+    List<Block> blocks() {
+        FigureNotes notes = notes();
         List<Block> blocks = new ArrayList<>();
         notes.problems().forEach(line -> blocks.add(new Banner(Tone.BAD, line)));
         blocks.add(shown());
         notes.all().forEach(line -> blocks.add(new Prose(line)));
-        PageFile.write(new Page(name(), "", List.of(new Section("Figure", blocks))), file);
-        return List.of();
+        return blocks;
+    }
+
+    /** Returns a copy that knows why the runs behind it did not pass. */
+    Figure ofRuns(Optional<String> whyNot) {
+        return new Figure(data, text, style, xRange, yRange, whyNot);
+    }
+
+    Optional<String> whyNotPassed() {
+        return whyNotPassed;
     }
 
     private static List<String> first(List<String> notes) {
@@ -218,7 +241,7 @@ public final class Figure {
         return data instanceof HeatMap map ? map.y() : ((Chart) data).y();
     }
 
-    private String name() {
+    String name() {
         return !style.title().isEmpty()
                 ? style.title()
                 : data instanceof HeatMap map ? map.title() : ((Chart) data).title();
@@ -296,10 +319,10 @@ public final class Figure {
         if (data instanceof HeatMap map) {
             HeatMap changed =
                     new HeatMap(map.title(), x, y, map.measure(), map.values(), map.lowerBounds(), map.minColorSpan());
-            return new Figure(changed, text, style, xRange, yRange);
+            return new Figure(changed, text, style, xRange, yRange, whyNotPassed);
         }
         Chart chart = (Chart) data;
         Plot plot = new Plot(new Chart(chart.title(), x, y, chart.series(), chart.bands()), text);
-        return new Figure(plot.chart(), plot.text(), style, xRange, yRange);
+        return new Figure(plot.chart(), plot.text(), style, xRange, yRange, whyNotPassed);
     }
 }

@@ -1,6 +1,5 @@
 package dev.lockstep.experiment;
 
-import dev.lockstep.scenario.real.ResourceValues;
 import com.google.common.collect.Lists;
 import dev.lockstep.metric.HeapProbing;
 import dev.lockstep.metric.MetricRegistry;
@@ -14,6 +13,7 @@ import dev.lockstep.scenario.Comparison;
 import dev.lockstep.scenario.Conclusion;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.real.ResourceValues;
 import dev.lockstep.study.real.RealOutcome;
 import dev.lockstep.sweep.ArmGrid;
 import dev.lockstep.sweep.Estimate;

@@ -1,19 +1,28 @@
 package dev.lockstep.experiment;
 
+import dev.lockstep.page.Block;
+import dev.lockstep.page.Page;
 import dev.lockstep.results.Outcome;
 import dev.lockstep.study.StudyReport;
+import dev.lockstep.views.page.PageFile;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Several results in one report, with the author's headings and conclusions. It leads with the worst verdict, and passes only if
- * every result does.
+ * every result does, and the runs behind every table and figure. A Markdown report such as {@code size.md} has its figures as SVG files in
+ * {@code size-figures}.
  *
  * <pre>{@code
  * Study.titled("Three or five nodes?")
  *         .section("Capacity", "Five nodes sustain less load.", experiment.capacity())
  *         .section("Latency", "At low load, the size hardly matters.", experiment.run())
+ *         .section("Recommendation", "Three nodes suffice.", table.means())
+ *         .figure(table.plot("nodes"))
  *         .print()
  *         .report("size.html")
  *         .assertPassed();
@@ -49,9 +58,32 @@ public final class Study extends StudyResult<Study> {
      * @throws IllegalArgumentException if the heading is blank or already used, or the result is itself a study
      */
     public Study section(String heading, String conclusion, StudyResult<?> result) {
-        String mark =
-                conclusion.isBlank() || result.whyNotPassed().isEmpty() ? "" : "UNSUPPORTED, the result did not pass: ";
-        return with(heading, mark + conclusion.strip(), result, false);
+        return with(new Part(heading, conclusion, requireNoStudy(result), List.of(), Claim.NONE));
+    }
+
+    /** Like {@link #section(String, String, StudyResult)}, with all rows of a table of your own. {@link #figure} adds charts. */
+    public Study section(String heading, String conclusion, DataTable table) {
+        return with(new Part(heading, conclusion, null, List.of(Exhibit.of(table)), Claim.NONE));
+    }
+
+    /** Like {@link #section(String, String, StudyResult)}, with a figure of your own, which takes the page's size. */
+    public Study section(String heading, String conclusion, Figure figure) {
+        return with(new Part(heading, conclusion, null, List.of(Exhibit.of(figure)), Claim.NONE));
+    }
+
+    /**
+     * Adds a figure to the last section.
+     *
+     * @throws IllegalStateException if there is no section yet
+     */
+    public Study figure(Figure figure) {
+        if (parts.isEmpty()) {
+            throw new IllegalStateException("figure must follow a section: call section(heading, conclusion, figure)");
+        }
+        Part last = parts.getLast();
+        Part longer = new Part(
+                last.heading, last.text, last.result, Grid.append(last.exhibits, Exhibit.of(figure)), last.claim);
+        return new Study(title, Grid.append(parts.subList(0, parts.size() - 1), longer));
     }
 
     /**
@@ -61,34 +93,49 @@ public final class Study extends StudyResult<Study> {
      * @param holds tests the claim against the result. It is called at once, unless the result did not pass
      */
     public Study claim(String heading, String claim, StudyResult<?> result, BooleanSupplier holds) {
-        if (result.whyNotPassed().isPresent()) {
-            return with(heading, "No claim, because the result did not pass.", result, false);
-        }
-        return holds.getAsBoolean() ? with(heading, claim.strip(), result, false) : with(heading, "", result, true);
+        return with(
+                new Part(heading, claim, requireNoStudy(result), List.of(), Claim.of(result.whyNotPassed(), holds)));
     }
 
-    private Study with(String heading, String conclusion, StudyResult<?> result, boolean isRefuted) {
-        if (heading.isBlank() || parts.stream().anyMatch(part -> part.heading().equals(heading))) {
-            throw new IllegalArgumentException(
-                    "heading=" + heading + " must be a non-blank heading that no other section has");
-        }
+    /** Like {@link #claim(String, String, StudyResult, BooleanSupplier)}, with a table of your own. */
+    public Study claim(String heading, String claim, DataTable table, BooleanSupplier holds) {
+        return with(new Part(heading, claim, null, List.of(Exhibit.of(table)), Claim.of(table.whyNotPassed(), holds)));
+    }
+
+    private static StudyResult<?> requireNoStudy(StudyResult<?> result) {
         if (result instanceof Study study) {
             throw new IllegalArgumentException(
                     "result=" + study.title + " must not be a study: add its results instead");
         }
-        return new Study(title, Grid.append(parts, new Part(heading, conclusion, result, isRefuted)));
+        return result;
+    }
+
+    private Study with(Part added) {
+        if (added.heading.isBlank() || parts.stream().anyMatch(part -> part.heading.equals(added.heading))) {
+            throw new IllegalArgumentException(
+                    "heading=" + added.heading + " must be a non-blank heading that no other section has");
+        }
+        return new Study(title, Grid.append(parts, added));
+    }
+
+    @Override
+    void write(Page page, Path file) {
+        PageFile.writeWithFigures(page, file);
     }
 
     @Override
     Outcome outcome() {
         StudyReport report = new StudyReport(title);
-        parts.forEach(part -> report.add(
-                part.heading(),
-                part.conclusion(),
-                part.result().outcome(),
-                part.result().mainSections()));
+        parts.forEach(part -> part.addTo(report));
         Outcome outcome = report.outcome();
-        parts.stream().filter(Part::isRefuted).forEach(part -> outcome.failed(part.heading() + ": " + REFUTED));
+        for (Part part : parts) {
+            if (part.claim == Claim.REFUTED) {
+                outcome.failed(part.heading + ": " + REFUTED);
+            }
+            part.whyExhibitsNotPassed()
+                    .ifPresent(why -> outcome.failed(part.heading + ": NOT PASSED: "
+                            + why.lines().findFirst().orElse("")));
+        }
         if (parts.isEmpty()) {
             outcome.undecided(EMPTY);
         } else if (outcome.summary().verdicts().isEmpty()) {
@@ -111,10 +158,63 @@ public final class Study extends StudyResult<Study> {
                 .reduce((first, next) -> first + "\n\n" + next);
     }
 
-    private record Part(String heading, String conclusion, StudyResult<?> result, boolean isRefuted) {
+    private enum Claim {
+        NONE,
+        UNTESTED,
+        HOLDS,
+        REFUTED;
+
+        static Claim of(Optional<String> whyNotPassed, BooleanSupplier holds) {
+            return whyNotPassed.isPresent() ? UNTESTED : holds.getAsBoolean() ? HOLDS : REFUTED;
+        }
+    }
+
+    /** A table or figure of the user's, as text and for a page. */
+    private record Exhibit(
+            Supplier<String> text, Supplier<List<? extends Block>> blocks, Optional<String> whyNotPassed) {
+        static Exhibit of(DataTable table) {
+            return new Exhibit(table::toString, table::blocks, table.whyNotPassed());
+        }
+
+        static Exhibit of(Figure figure) {
+            return new Exhibit(() -> "figure in the report: " + figure.name(), figure::blocks, figure.whyNotPassed());
+        }
+    }
+
+    private record Part(
+            String heading, String text, @Nullable StudyResult<?> result, List<Exhibit> exhibits, Claim claim) {
+        void addTo(StudyReport report) {
+            if (result == null) {
+                report.add(heading, conclusion());
+            } else {
+                report.add(heading, conclusion(), result.outcome(), result.mainSections());
+            }
+            exhibits.forEach(exhibit -> report.addExhibit(exhibit.text.get(), exhibit.blocks));
+        }
+
+        private String conclusion() {
+            if (claim == Claim.REFUTED) {
+                return "";
+            } else if (whyNotPassed().isEmpty()) {
+                return text.strip();
+            } else if (claim == Claim.NONE) {
+                return text.isBlank() ? "" : "UNSUPPORTED, the result did not pass: " + text.strip();
+            }
+            return "No claim, because the result did not pass.";
+        }
+
+        Optional<String> whyExhibitsNotPassed() {
+            return exhibits.stream()
+                    .flatMap(exhibit -> exhibit.whyNotPassed.stream())
+                    .findFirst();
+        }
 
         Optional<String> whyNotPassed() {
-            return isRefuted ? Optional.of(REFUTED) : result.whyNotPassed();
+            return claim == Claim.REFUTED
+                    ? Optional.of(REFUTED)
+                    : Optional.ofNullable(result)
+                            .flatMap(StudyResult::whyNotPassed)
+                            .or(this::whyExhibitsNotPassed);
         }
     }
 }

@@ -109,9 +109,13 @@ public abstract class StudyResult<R extends StudyResult<R>> {
         if (FrameFiles.isTable(file)) {
             table().means().save(file);
         } else {
-            PageFile.write(Origin.on(page(), outcome().revisions()), file);
+            write(Origin.on(page(), outcome().revisions()), file);
         }
         return self();
+    }
+
+    void write(Page page, Path file) {
+        PageFile.write(page, file);
     }
 
     /** Like {@link #report(Path)}. */

@@ -17,6 +17,7 @@ import dev.lockstep.views.OutcomePage;
 import dev.lockstep.views.SummaryText;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** One outcome from those of several results: the conclusions, the main content of each, and then their checks. */
 @Internal
@@ -51,6 +52,20 @@ public final class StudyReport {
                 .textOnly(new SummaryText(part.summary(), Layout.ALONE).lines("its own print()"))
                 .gap()
                 .charts(() -> content(heading, conclusion, verdicts, OutcomePage.of(part, ""), mainSections));
+    }
+
+    /** Adds a section that has only the author's conclusion, until {@link #addExhibit} adds to it. */
+    public void add(String heading, String conclusion) {
+        outcome.summary().answer(conclusion.isEmpty() ? List.of() : List.of(heading + ": " + conclusion));
+        report.section(heading).textOnly(List.of("== " + heading + " =="));
+        if (!conclusion.isEmpty()) {
+            report.pageOnly(() -> new Prose(conclusion));
+        }
+    }
+
+    /** Adds a table or figure to the latest section. */
+    public void addExhibit(String text, Supplier<List<? extends Block>> blocks) {
+        report.textOnly(text.lines().toList()).gap().charts(blocks);
     }
 
     /** Returns the outcome of the sections so far. */

@@ -4,6 +4,7 @@ import com.google.common.collect.Lists;
 import com.google.common.io.MoreFiles;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.node.Internal;
+import dev.lockstep.page.Block;
 import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.results.Frame;
@@ -35,6 +36,11 @@ public final class FrameFiles {
 
     public static String extension(Path file) {
         return MoreFiles.getFileExtension(file).toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns the legend and the rows, for a page. */
+    public static List<Block> blocks(Frame frame) {
+        return FramePage.rows(frame);
     }
 
     /** Returns whether a file is for a table alone. */

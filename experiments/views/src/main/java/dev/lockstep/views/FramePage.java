@@ -22,7 +22,8 @@ final class FramePage {
 
     private FramePage() {}
 
-    static Page of(Frame frame) {
+    /** Returns the legend and the table. */
+    static List<Block> rows(Frame frame) {
         List<Block> rows = new ArrayList<>(Lists.transform(FrameText.legend(frame), Prose::new));
         Frame shown = frame;
         if (frame.rows().size() > MAX_ROWS) {
@@ -35,7 +36,11 @@ final class FramePage {
                     .forEach(mark -> rows.add(new Prose("Some rows are marked: " + mark)));
         }
         rows.add(FrameText.table(new FrameNames(shown).applied()).toTable());
-        List<Section> sections = new ArrayList<>(List.of(new Section("Table", rows)));
+        return rows;
+    }
+
+    static Page of(Frame frame) {
+        List<Section> sections = new ArrayList<>(List.of(new Section("Table", rows(frame))));
         if (!frame.rows().isEmpty() && !frame.labels().isEmpty()) {
             sections.add(charts(frame));
         }

@@ -1,9 +1,9 @@
 package dev.lockstep.cli.study;
 
-import dev.lockstep.bench.BaselineComparison;
-import dev.lockstep.bench.BaselineSeeds;
 import dev.lockstep.bench.Baseline;
+import dev.lockstep.bench.BaselineComparison;
 import dev.lockstep.bench.BaselineRecorder;
+import dev.lockstep.bench.BaselineSeeds;
 import dev.lockstep.bench.BenchSuite;
 import dev.lockstep.bench.FileOrigin;
 import dev.lockstep.bench.GateChoice;
@@ -58,7 +58,9 @@ public final class BaselineSaveCommand extends Subcommand {
             .describing(
                     Setting.SCENARIO,
                     "A YAML file, a protocol, or a name from 'lockstep list experiments'. Default: a suite.")
-            .describing(Setting.SEEDS, "Seeds per case, such as 1..10. Default: as many as the gated metrics need, from 3 to 100.")
+            .describing(
+                    Setting.SEEDS,
+                    "Seeds per case, such as 1..10. Default: as many as the gated metrics need, from 3 to 100.")
             .describing(Setting.MEASURE, GateOptions.MEASURE_HELP)
             .describing(
                     Setting.THRESHOLD,
@@ -160,13 +162,14 @@ public final class BaselineSaveCommand extends Subcommand {
                 null,
                 List.of());
         BaselineRecorder recorder = new BaselineRecorder(chosen.execution().plan(), suite);
-        SweepOutput output = new BaselineSaveOutput(bench, recorder, place.text(), chosen.imprecise(), (result, outcome) -> {
-            Costs costs = measureCosts(result.plan(), repeat, outcome.summary());
-            Baseline baseline = choice.forSaving(GateOptions.MEASURE, recorder.baseline(costs));
-            place.save(new SavedBaseline(
-                    baseline, selection.origin(inputs.assignments()).orElse(null), null));
-            return Optional.of(baseline);
-        });
+        SweepOutput output =
+                new BaselineSaveOutput(bench, recorder, place.text(), chosen.imprecise(), (result, outcome) -> {
+                    Costs costs = measureCosts(result.plan(), repeat, outcome.summary());
+                    Baseline baseline = choice.forSaving(GateOptions.MEASURE, recorder.baseline(costs));
+                    place.save(new SavedBaseline(
+                            baseline, selection.origin(inputs.assignments()).orElse(null), null));
+                    return Optional.of(baseline);
+                });
         return runs.run(chosen.execution(), output, selection.name());
     }
 

@@ -58,10 +58,8 @@ final class CaseRuns {
     /** Like {@link #run(SweepOutput, String)}, for the same cases with other seeds. */
     int run(SweepExecution cases, SweepOutput output, String name) {
         SweepPlan plan = cases.plan();
-        SweepTask task = new SweepTask(cases, output)
-                .named(name)
-                .evaluating(thresholds)
-                .savingTo(inputs.out(), false);
+        SweepTask task =
+                new SweepTask(cases, output).named(name).evaluating(thresholds).savingTo(inputs.out(), false);
         List<String> measures =
                 MetricConstants.select(inputs.measures(), plan::metrics).names();
         return ExitCode.of(SweepExport.run(task, plan, exports, measures, cases.workers(), session), session);

@@ -1,10 +1,10 @@
 package dev.lockstep.cli.study;
 
-import dev.lockstep.sweep.SweepExecution;
 import dev.lockstep.bench.GateChoice;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.metric.MetricConstants;
 import dev.lockstep.scenario.MetricSelection;
+import dev.lockstep.sweep.SweepExecution;
 import dev.lockstep.sweep.SweepPlan;
 import java.util.List;
 import picocli.CommandLine.Option;

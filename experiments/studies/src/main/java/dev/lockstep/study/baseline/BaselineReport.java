@@ -271,7 +271,9 @@ public final class BaselineReport {
 
     private List<String> gates() {
         List<String> lines = new ArrayList<>(List.of(gateLine(gated.stream().map(GatedCase::gate))));
-        if (gated.stream().anyMatch(one -> one.gate() == null && realCases.contains(one.gated().name()))) {
+        if (gated.stream()
+                .anyMatch(one ->
+                        one.gate() == null && realCases.contains(one.gated().name()))) {
             lines.add("real cases compare only throughput, median latency and the main resources");
         }
         return lines;

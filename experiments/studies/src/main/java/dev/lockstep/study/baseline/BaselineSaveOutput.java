@@ -1,9 +1,9 @@
 package dev.lockstep.study.baseline;
 
-import dev.lockstep.bench.BaselineSeeds;
 import dev.lockstep.bench.Baseline;
 import dev.lockstep.bench.BaselineCase;
 import dev.lockstep.bench.BaselineRecorder;
+import dev.lockstep.bench.BaselineSeeds;
 import dev.lockstep.node.Internal;
 import dev.lockstep.results.Outcome;
 import dev.lockstep.results.Wrapping;
@@ -48,13 +48,14 @@ public record BaselineSaveOutput(
             BiFunction<BaselineRecorder, Outcome, Baseline> save) {
         SweepExecution execution = seeds.execution();
         BaselineRecorder recorder = new BaselineRecorder(execution.plan());
-        return new BaselineSaveOutput(new SweepStudy(execution, measures), recorder, place, seeds.imprecise(), (result, outcome) -> {
-            if (!result.checks().allPassed()) {
-                outcome.failed(notSaved("not all checks passed", place));
-                return Optional.empty();
-            }
-            return Optional.of(save.apply(recorder, outcome));
-        });
+        return new BaselineSaveOutput(
+                new SweepStudy(execution, measures), recorder, place, seeds.imprecise(), (result, outcome) -> {
+                    if (!result.checks().allPassed()) {
+                        outcome.failed(notSaved("not all checks passed", place));
+                        return Optional.empty();
+                    }
+                    return Optional.of(save.apply(recorder, outcome));
+                });
     }
 
     private static String notSaved(String cause, String place) {
@@ -91,7 +92,7 @@ public record BaselineSaveOutput(
                             .answer(List.of(BaselineReport.gateLine(
                                     saved.cases().stream().map(BaselineCase::gate))))
                             .findings(lowerBounds(saved, result.plan()))
-.findings(spentBudget())
+                            .findings(spentBudget())
                             .commands(List.of(Wrapping.labelled("baseline", place))));
         }
         return outcome;

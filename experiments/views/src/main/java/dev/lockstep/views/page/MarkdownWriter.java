@@ -18,18 +18,29 @@ import dev.lockstep.page.Section;
 import dev.lockstep.page.Table;
 import dev.lockstep.page.Tone;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Writes a page as GitHub Flavored Markdown. Charts are replaced by their data tables. */
+/** Writes a page as GitHub Flavored Markdown. A chart is replaced by its image, or else by its data table. */
 final class MarkdownWriter {
 
     private final StringBuilder text = new StringBuilder();
 
-    private MarkdownWriter() {}
+    private final Function<Block, Optional<String>> images;
 
-    /** Renders the page as Markdown. */
+    private MarkdownWriter(Function<Block, Optional<String>> images) {
+        this.images = images;
+    }
+
+    /** Renders the page as Markdown without images. */
     static String write(Page page) {
-        MarkdownWriter writer = new MarkdownWriter();
+        return write(page, chart -> Optional.empty());
+    }
+
+    /** Renders the page. {@code images} gives the URL of the image of a chart or heat map, if it has one. */
+    static String write(Page page, Function<Block, Optional<String>> images) {
+        MarkdownWriter writer = new MarkdownWriter(images);
         writer.paragraph("# " + MarkdownText.oneLine(page.title()));
         if (!page.subtitle().isEmpty()) {
             writer.paragraph(MarkdownText.paragraph(page.subtitle()));
@@ -55,10 +66,9 @@ final class MarkdownWriter {
         } else if (block instanceof Table table) {
             add(table);
         } else if (block instanceof Chart chart) {
-            add(chart);
+            addFigure(chart.title(), chart, () -> addData(chart));
         } else if (block instanceof HeatMap map) {
-            paragraph("### " + MarkdownText.oneLine(map.title()));
-            add(map.table());
+            addFigure(map.title(), map, () -> add(map.table()));
         } else if (block instanceof Multiples multiples) {
             if (!multiples.title().isEmpty()) {
                 paragraph("### " + MarkdownText.oneLine(multiples.title()));
@@ -74,8 +84,13 @@ final class MarkdownWriter {
         return "- " + label + MarkdownText.paragraph(fact.text());
     }
 
-    private void add(Chart chart) {
-        paragraph("### " + MarkdownText.oneLine(chart.title()));
+    private void addFigure(String title, Block figure, Runnable data) {
+        String caption = MarkdownText.oneLine(title);
+        paragraph("### " + caption);
+        images.apply(figure).ifPresentOrElse(url -> paragraph("![" + caption + "](<" + url + ">)"), data);
+    }
+
+    private void addData(Chart chart) {
         Chart shown = Downsampling.of(chart);
         add(ChartTable.of(shown));
         if (shown.points() < chart.points()) {

@@ -38,6 +38,16 @@ public final class PageFile {
         AtomicFiles.write(file, hasExtension(file, HTML) ? HtmlWriter.write(page) : MarkdownWriter.write(page));
     }
 
+    /** Like {@link #write}, but Markdown shows charts as images instead of tables. Those of {@code study.md} go to {@code study-figures}. */
+    @Internal
+    public static void writeWithFigures(Page page, Path file) {
+        if (hasExtension(file, MARKDOWN)) {
+            AtomicFiles.write(file, MarkdownWriter.write(page, new FigureFiles(file)::write));
+        } else {
+            write(page, file);
+        }
+    }
+
     /** Renders a page as HTML, for callers that serve it instead of writing a file. */
     @Internal
     public static String html(Page page) {
