@@ -11,7 +11,6 @@ import dev.lockstep.metric.Metrics;
 import dev.lockstep.metric.Request;
 import dev.lockstep.metric.Sent;
 import dev.lockstep.metric.Signal;
-import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.results.Summary;
 import dev.lockstep.scenario.Scenario;
@@ -30,14 +29,19 @@ class MixedPeriodsTest {
 
     @Test
     void aTableNamesTheTotalsOfEachPeriod() {
-        assertThat(QUERY.table(DISK_BYTES, USER, MESSAGES, Signal.of(Sent.class).sum("sent"))
+        assertThat(QUERY.table(
+                                DISK_BYTES,
+                                USER,
+                                MESSAGES,
+                                Signal.of(Sent.class).sum("sent"),
+                                Signal.of(Sent.class).sum("wholeRun.sent"))
                         .toString())
-                .contains(MIXED, "window (user)", "whole run (diskBytes, messages, sent)", "between(");
+                .contains(MIXED, "window (user, sent)", "whole run (diskBytes, messages, wholeRun.sent)", "between(");
     }
 
     @Test
     void bothRemediesGiveOneWritePerReplica() {
-        Metric served = Signal.of(ClientEvent.Succeeded.class, event -> 10_000).sum("served");
+        Metric served = Signal.of(Request.class, request -> 10_000).sum("wholeRun.user");
 
         assertThreeCopies(QUERY.between(ofSeconds(3), ofSeconds(6)), USER);
         assertThreeCopies(QUERY, served);

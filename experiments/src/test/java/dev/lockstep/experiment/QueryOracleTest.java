@@ -60,7 +60,7 @@ class QueryOracleTest {
     private static final Metric SUCCESSES =
             Signal.of(Request.class).where(Request::succeeded).sum("ownSuccesses");
     private static final Metric INVOCATIONS =
-            Signal.of(ClientEvent.Invoked.class).sum("ownInvocations");
+            Signal.of(ClientEvent.Invoked.class).sum("wholeRun.invocations");
     private static final List<Metric> BUILT_IN = List.of(
             THROUGHPUT, FAILED, SUCCESS_RATIO, LATENCY_P50, LATENCY_P99, LATENCY_MEAN, LATENCY_MAX, MESSAGES, BYTES);
     private static final List<Metric> ADDITIVE = List.of(THROUGHPUT, OFFERED, MESSAGES, BYTES, SUCCESSES, INVOCATIONS);
@@ -76,7 +76,7 @@ class QueryOracleTest {
             LATENCY_MAX, MILLIS.statistic("ownMax", DoubleSummaryStatistics::getMax),
             SUCCESS_RATIO, Signal.of(Request.class).share("ownSucceeded", Request::succeeded),
             OFFERED, Signal.of(Request.class).rate("ownOffered"),
-            MESSAGES, Signal.of(Sent.class).sum("ownMessages"));
+            MESSAGES, Signal.of(Sent.class).sum("wholeRun.ownMessages"));
     private static final Metric INVOCATION_RATE =
             Signal.of(ClientEvent.Invoked.class).rate("ownInvocationRate");
 

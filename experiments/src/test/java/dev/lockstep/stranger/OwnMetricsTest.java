@@ -65,7 +65,7 @@ class OwnMetricsTest {
             .statistic("typical", values -> values.getAverage())
             .lowerIsBetter();
     static final Metric BROKEN = Signal.of(Request.class, request -> Double.NaN).sum("broken");
-    static final Metric ELECTED = Signal.of(RaftEvent.LeaderElected.class).sum("elected");
+    static final Metric ELECTED = Signal.of(RaftEvent.LeaderElected.class).sum("wholeRun.elected");
 
     private static final String YAML = "{protocol: raft, nodes: 3, duration: 5s, workload: {openLoop: {rate: 40}},"
             + " options: {replication: {batchDelay: 15ms}}}";
@@ -282,7 +282,7 @@ class OwnMetricsTest {
         RealThreadsResult result = RAFT.seeds(1, 1)
                 .measure(MEAN, ELECTED)
                 .runOnThreads(RealThreads.defaults().withWarmUp(Duration.ZERO));
-        assertThat(result.cells().get(0).runs().get(0).measures()).containsKeys("typical", "elected");
+        assertThat(result.cells().get(0).runs().get(0).measures()).containsKeys("typical", "wholeRun.elected");
         assertThat(result.simulated(ELECTED).mean()).isEqualTo(1);
     }
 

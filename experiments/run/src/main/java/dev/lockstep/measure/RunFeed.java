@@ -1,5 +1,6 @@
 package dev.lockstep.measure;
 
+import dev.lockstep.fault.FaultEvent;
 import dev.lockstep.measure.RecordedRequest.Ending;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.Message;
@@ -56,6 +57,10 @@ public final class RunFeed implements OperationTracker.Listener {
     }
 
     public void event(long timeNanos, int node, ProtocolEvent event) {
+        // recorders receive an event before the observers do, and a fault that opens the window must be in it
+        if (event instanceof FaultEvent.Began began && Disturbances.disturbs(began)) {
+            source.bounds().disturbed(timeNanos);
+        }
         deliver(recorder -> recorder.event(timeNanos, node, event));
     }
 

@@ -180,6 +180,11 @@ public final class WindowBounds {
         return timeNanos >= openedNanos && load.contains(timeNanos);
     }
 
+    /** Returns whether the load has ended by a time that has passed. Until the start-up ends, a trace that waits can still extend it. */
+    public boolean hasClosed(long timeNanos) {
+        return !load.isEmpty() && timeNanos >= load.endNanos() && !(load.canExtend() && startup.readyNanos() == NEVER);
+    }
+
     /** Returns whether a time that has passed is in the window, and closer to its end than to its opening. */
     boolean isInSecondHalf(long timeNanos) {
         return contains(timeNanos) && timeNanos - openedNanos >= load.endNanos() - timeNanos;

@@ -18,13 +18,13 @@ public final class MixedPeriods {
 
     /** Returns a line for a table that is not split by time, or none if its totals cover one period. */
     public static List<String> legend(List<Metric> columns) {
-        String ofWindow = names(columns, metric -> isTotal(metric) && readsRequests(metric));
-        String ofRun = names(columns, metric -> isTotal(metric) && !readsRequests(metric));
+        String ofWindow = names(columns, metric -> isTotal(metric) && !WindowMetrics.coversRun(metric));
+        String ofRun = names(columns, metric -> isTotal(metric) && WindowMetrics.coversRun(metric));
         return ofWindow.isEmpty() || ofRun.isEmpty()
                 ? List.of()
                 : List.of("Totals cover different periods: the measurement window (" + ofWindow
                         + ") and the whole run (" + ofRun + "). For a ratio, use a query with between(from, until),"
-                        + " or sum ClientEvent.Succeeded instead of Request.");
+                        + " or give the signal a name with the prefix wholeRun.");
     }
 
     /** Like {@link #legend(List)}, for the names of the columns. */
@@ -50,10 +50,6 @@ public final class MixedPeriods {
         }
         return (metric.unit() == Metric.Unit.COUNT || metric.unit() == Metric.Unit.BYTES)
                 && metric.aggregation() == Metric.Aggregation.SUM;
-    }
-
-    private static boolean readsRequests(Metric metric) {
-        return metric.recipe() instanceof Recipe recipe && recipe.type() == Request.class;
     }
 
     private static String names(List<Metric> columns, Predicate<Metric> condition) {

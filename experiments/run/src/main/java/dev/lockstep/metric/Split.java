@@ -10,7 +10,7 @@ import java.time.Duration;
 /**
  * How a recording divides a run into rows.
  *
- * @param isTimed if false, requests count in the measurement window, and other events in the whole run
+ * @param isTimed if false, a row covers the measurement window, except for the metrics of the whole run
  * @param untilNanos exclusive
  */
 @Internal

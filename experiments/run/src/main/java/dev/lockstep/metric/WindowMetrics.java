@@ -46,7 +46,12 @@ public final class WindowMetrics {
 
     /** Returns whether a metric is the counterpart of another for the whole run. Reports show these only on request. */
     public static boolean isOfWholeRun(String name) {
-        return name.startsWith(WHOLE_RUN);
+        return name.startsWith(WHOLE_RUN) && NAMES.contains(name.substring(WHOLE_RUN.length()));
+    }
+
+    /** Returns whether a metric that is computed from events covers the whole run: a built-in total, or a signal whose name says so. */
+    static boolean coversRun(Metric metric) {
+        return metric.recipe() == null || metric.name().startsWith(WHOLE_RUN);
     }
 
     /** Returns the name of a metric's counterpart for the whole run, if it has one. */

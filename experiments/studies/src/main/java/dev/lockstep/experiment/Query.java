@@ -44,9 +44,9 @@ import org.jspecify.annotations.Nullable;
  * Query.of(scenario, 1).every(Duration.ofSeconds(1)).table(Metrics.THROUGHPUT, Metrics.LATENCY_P99).save("timeline.csv");
  * }</pre>
  *
- * <p>Without {@link #every} or {@link #between}, a table counts the requests of the measurement window, and the other events of the
- * whole run. If the scenario sets a {@code window}, every rate covers that window, and {@code failedShare} counts an overdue request as
- * timed out. The throughput of a period, node or kind includes a backlog from the start-up, which that of the run omits.
+ * <p>Without {@link #every} or {@link #between}, a table covers the measurement window, and {@code failedShare} counts an overdue
+ * request as timed out. The built-in totals, such as {@code messages}, and signals with the prefix {@code wholeRun.} cover the whole
+ * run. The throughput of a period, node or kind includes a backlog from the start-up, which that of the run omits.
  *
  * <p>A node or kind has rows if it had an event in any seed of the cell, because a mean without the zeros would be too high. Node ids are
  * those of the whole run, also with groups. A row with only requests in flight has no shares.
