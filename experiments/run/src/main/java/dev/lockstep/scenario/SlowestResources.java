@@ -5,6 +5,7 @@ import com.google.common.cache.CacheBuilder;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.host.CostModel;
 import dev.lockstep.network.LinkOrdering;
+import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.DerivedTimeouts;
 import dev.lockstep.scenario.defaults.TypicalCosts;
 import dev.lockstep.scenario.faults.ProtocolTimeouts;
@@ -18,7 +19,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the slowest link, CPU, disk and NIC of a scenario, which its automatic timeouts must allow for. Faults are omitted. */
-final class SlowestResources {
+@Internal
+public final class SlowestResources {
 
     private static final double NANOS_PER_SECOND = Duration.ofSeconds(1).toNanos();
 
@@ -28,7 +30,7 @@ final class SlowestResources {
 
     private SlowestResources() {}
 
-    static DerivedTimeouts.Environment of(Scenario scenario) {
+    public static DerivedTimeouts.Environment of(Scenario scenario) {
         // a loading cache would wrap the exception that rejects an invalid network
         return KNOWN.asMap().computeIfAbsent(scenario, SlowestResources::find);
     }

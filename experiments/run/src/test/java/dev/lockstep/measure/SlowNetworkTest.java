@@ -35,6 +35,41 @@ class SlowNetworkTest {
                 .containsEntry("outageThresholdSeconds", 0.907);
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "network={roundTrip: 80ms}; workload.openLoop.operations.valueSize=256KiB",
+                "network={roundTrip: 80ms}; workload.openLoop.operations.valueSize=2MB; protocol=pbft",
+                "network={roundTrip: 80ms, maxWindow: 64KiB}; workload.openLoop.operations.valueSize=512KiB",
+                "network={roundTrip: 1ms, bandwidth: 50Mbps}; workload.openLoop.operations.valueSize=512KiB",
+                "network={roundTrip: 1ms}; disk.writeByteNanos=200; workload.openLoop.operations.valueSize=512KiB",
+                "network={roundTrip: 80ms}; workload.openLoop.operations.valueSize=1MB; protocol=gossip"
+            })
+    void theTransferOfALargeValueIsNoOutage(String changes) {
+        String occasionalWrites =
+                "workload={openLoop: {rate: 0.2, arrivals: CONSTANT, operations: {readShare: 0}}}; duration=80s; "
+                        + "faults=[degrade: {delay: 1us, at: 20s, lasts: 1s, every: 4s}]; ";
+
+        assertThat(run(occasionalWrites + changes)).containsEntry("downtimeSeconds", 0.0);
+    }
+
+    @Test
+    void theThresholdAllowsForTheSmallWindowOfALossyLink() {
+        Map<String, Number> values = run(
+                "network={roundTrip: 20ms, loss: 0.01}; workload={rate: 0.5, readShare: 0, valueSize: 256KiB}; duration=60s");
+
+        assertThat(1e3 * values.get("outageThresholdSeconds").doubleValue())
+                .isGreaterThan(values.get("latencyP50Millis").doubleValue());
+    }
+
+    @Test
+    void aFailoverWithLargeValuesIsAnOutage() {
+        assertThat(run("network={roundTrip: 80ms}; workload={rate: 2, readShare: 0, valueSize: 256KiB}; duration=20s; "
+                                + "faults=[crash: {node: leader, at: 10s}]")
+                        .get("outages"))
+                .isEqualTo(1L);
+    }
+
     @Test
     void aHealthySatelliteLinkMissesTheDeadlineButHasALatencyAndNoOutage() {
         Map<String, Number> values = run("network.topology.mesh.delay=300ms; duration=20s");

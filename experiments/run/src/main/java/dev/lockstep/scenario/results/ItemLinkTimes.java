@@ -1,6 +1,5 @@
 package dev.lockstep.scenario.results;
 
-import static dev.lockstep.node.CongestionWindow.INITIAL_PACKETS;
 import static dev.lockstep.node.CongestionWindow.PACKET_BYTES;
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
@@ -43,10 +42,7 @@ final class ItemLinkTimes {
             return roundTripNanos;
         }
         double packets = Math.max(1, Math.ceil(bytes / PACKET_BYTES));
-        int slowStart = 1;
-        while (INITIAL_PACKETS * ((1L << slowStart) - 1) < packets) {
-            slowStart++;
-        }
+        long slowStart = ValueTransfer.roundTrips(bytes, Double.POSITIVE_INFINITY);
         double retransmissionNanos = (double) network.retransmission().margin().toNanos() + roundTripNanos;
         return (double) slowStart * roundTripNanos
                 + packets * Math.sqrt(Environment.loss(network)) * retransmissionNanos;
