@@ -7,6 +7,7 @@ import dev.lockstep.metric.Metrics;
 import dev.lockstep.workload.Workloads;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

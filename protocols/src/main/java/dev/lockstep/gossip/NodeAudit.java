@@ -31,9 +31,9 @@ public abstract class NodeAudit<N extends Node> implements NodeWrapper {
         this.node = node;
     }
 
-    /** Returns whether a replica is audited. On real threads, an audit would distort the measured cost of a callback. */
+    /** Returns whether a replica is audited. An audit would distort the measured cost of a callback. */
     public static boolean appliesTo(Cluster cluster, NodeContext context) {
-        return !context.hostServices().isRealTime() && cluster.replicas() <= MAX_REPLICAS;
+        return !context.hostServices().isMetered() && cluster.replicas() <= MAX_REPLICAS;
     }
 
     @Override

@@ -239,6 +239,12 @@ public final class RealTimeHost implements Host, AutoCloseable {
         return monitor.resources();
     }
 
+    /** Returns what a replica has used since measurement began, or null before that. An observer may call this during the run. */
+    @Internal
+    public @Nullable ThreadUse useSoFar(int replica) {
+        return meter.useOf(replica);
+    }
+
     /**
      * Returns the per-second resource samples. The list is empty until the run has ended, and if sampling is disabled.
      */

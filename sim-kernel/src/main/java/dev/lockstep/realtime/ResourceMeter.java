@@ -25,7 +25,7 @@ final class ResourceMeter {
     private final List<Thread> observers = new CopyOnWriteArrayList<>();
 
     private @Nullable GcMeter garbage;
-    private @Nullable Reading before;
+    private volatile @Nullable Reading before;
     private volatile Excluded excluded = new Excluded(0L, new ThreadUse(0L, 0L), SystemMeter.Reading.ZERO);
 
     /** The total usage of the {@linkplain #exclude excluded} tasks. */
@@ -105,6 +105,13 @@ final class ResourceMeter {
             return null;
         }
         return difference(first, read(system), garbage.end());
+    }
+
+    /** Returns what a replica has used since measurement began, or null before that. Any thread may call this. */
+    @Nullable
+    ThreadUse useOf(int replica) {
+        Reading first = before;
+        return first == null ? null : replicas.get(replica).read().use().since(first.replicas.get(replica).use());
     }
 
     /** Returns whether the operating system reported the waits for a core and the use of the cores when measurement began. */

@@ -1,5 +1,6 @@
 package dev.lockstep.bench;
 
+import dev.lockstep.metric.ProtocolCost;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.cost.Costs;
 import dev.lockstep.metric.MetricRegistry;
@@ -69,6 +70,7 @@ public final class BaselineRecorder implements SweepSink {
 
     private Baseline baseline(@Nullable Costs costs, Function<Cell, String> caseNames) {
         Set<String> threaded = protocolsThatDependOnJdk();
+        boolean hasProtocolCosts = plan.addedMetrics().stream().anyMatch(metric -> ProtocolCost.named(metric.name()).isPresent());
         List<BaselineCase> cases = new ArrayList<>();
         for (Cell cell : plan.cells()) {
             MetricRegistry metrics = MetricRegistry.of(cell.scenario());
@@ -81,7 +83,7 @@ public final class BaselineRecorder implements SweepSink {
                     null);
             cases.add(GateChoice.withDefault(one, metrics));
         }
-        return Baseline.of(plan.seeds(), cases, costs, !threaded.isEmpty()).withAdded(plan.addedMetrics());
+        return Baseline.of(plan.seeds(), cases, costs, !threaded.isEmpty() || hasProtocolCosts).withAdded(plan.addedMetrics());
     }
 
     private static SortedMap<String, Integer> revisions(MetricRegistry metrics, List<BaselineRun> runs) {

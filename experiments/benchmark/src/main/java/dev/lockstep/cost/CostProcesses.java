@@ -98,7 +98,7 @@ public final class CostProcesses {
                 "-Xmn384m",
                 "-Xmx" + megabytes + "m",
                 "-cp",
-                JvmClassPath.withAdded(),
+                ChildJvm.classPath(),
                 CostProcess.class.getName());
     }
 }

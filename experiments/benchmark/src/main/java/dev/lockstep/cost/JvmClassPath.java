@@ -21,15 +21,6 @@ public final class JvmClassPath {
         return Installation.current().classPath().stream().map(Path::toString).toList();
     }
 
-    /** Returns Lockstep's class path as one string, including the entries added for the current command. */
-    static String withAdded() {
-        Set<String> places = new LinkedHashSet<>(ofLockstep());
-        if (Thread.currentThread().getContextClassLoader() instanceof URLClassLoader added) {
-            places.addAll(places(added));
-        }
-        return String.join(File.pathSeparator, places);
-    }
-
     /** Returns the jars and directories that a class loader searches. */
     public static List<String> places(URLClassLoader loader) {
         return Installation.classPathOf(loader).stream().map(Path::toString).toList();

@@ -1,5 +1,7 @@
 package dev.lockstep.sweep;
 
+import org.jspecify.annotations.Nullable;
+import dev.lockstep.metric.ProtocolCost;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.control.ControllerSource;
 import dev.lockstep.data.InvalidInputException;
@@ -27,6 +29,8 @@ import java.util.stream.IntStream;
  * An edit that affects only other runs is missed.
  */
 final class CodeEdits {
+    private static final double MAX_COST_DRIFT = 0.01;
+
 
     /** With one seed per cell, a run of every cell would repeat the whole sweep. */
     private static final int MAX_SAMPLED_CELLS = 5;
@@ -100,7 +104,7 @@ final class CodeEdits {
                 Number value = run.result().measures().get(metric.name());
                 String was = saved.isMissingNode() ? "absent" : Double.toString(saved.asDouble());
                 String now = value == null ? "absent" : Double.toString(value.doubleValue());
-                if (!was.equals(now)) {
+                if (!was.equals(now) && !isNearlySameCost(metric, saved, value)) {
                     throw new InvalidInputException(
                             "metric=" + metric.name() + " has changed since it was saved in " + directory + ": in "
                                     + run.cell().text() + " with seed "
@@ -109,6 +113,13 @@ final class CodeEdits {
                 }
             }
         });
+    }
+
+    /** Another update of the JDK may allocate slightly more or less. */
+    private static boolean isNearlySameCost(StoredMetric metric, JsonNode saved, @Nullable Number now) {
+        return ProtocolCost.named(metric.name()).isPresent()
+                && now != null
+                && Math.abs(now.doubleValue() - saved.asDouble()) <= MAX_COST_DRIFT * saved.asDouble();
     }
 
     /** Returns a part of the first stored result of each cell, by the index of its run. */

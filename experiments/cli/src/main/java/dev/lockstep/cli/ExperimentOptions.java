@@ -311,7 +311,7 @@ public final class ExperimentOptions {
         return switch (setting) {
             case SCENARIO, PROTOCOL -> String.join(" ", scenarios());
             case LIST -> "the list " + split.get().lists().get(0);
-            case EXPORT -> session.reports().firstRecorded().orElse(setting.option());
+            case EXPORT -> session.reports().firstRecorded().orElse(export.typed());
             default -> setting.option();
         };
     }

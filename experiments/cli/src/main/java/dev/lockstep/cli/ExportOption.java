@@ -1,5 +1,7 @@
 package dev.lockstep.cli;
 
+import dev.lockstep.metric.MetricConstants;
+import dev.lockstep.metric.NodeLabel;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.Suggestions;
 import dev.lockstep.metric.Split;
@@ -17,19 +19,23 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The mixin of {@code --export} and {@code --every}. */
+/** The mixin of {@code --export}, {@code --every} and {@code --by}. */
 @Internal
 public final class ExportOption {
     /** The CSV files that commands write to {@code --out}. */
     static final List<String> FILES_OF_OUT =
             List.of("runs.csv", "cells.csv", "timing.csv", "resources.csv", "search.csv");
 
+    static final String BY = "--by";
+    private static final List<String> LABELS = List.of("node", "kind", "role", "region");
+
     enum Kind {
         TIMELINE,
         REQUESTS,
         TRAFFIC,
         MESSAGES,
-        UTILIZATION;
+        UTILIZATION,
+        TABLE;
 
         @Override
         public String toString() {
@@ -49,7 +55,7 @@ public final class ExportOption {
             paramLabel = "KIND=FILE",
             description =
                     "Write data as .csv: timeline (metrics over time; also as .html or .md), requests, and for"
-                            + " simulations traffic (by node and kind), messages or utilization (by replica over time). Repeatable.")
+                            + " simulations traffic (by node and kind), messages or utilization (by replica over time); table has the rows of --by for each seed. Repeatable.")
     private List<String> texts = new ArrayList<>();
 
     @Option(
@@ -58,16 +64,50 @@ public final class ExportOption {
             description = "The period of timeline and utilization rows, and of a figure over time. Default: 1s.")
     private @Nullable String every;
 
+    @Option(
+            names = BY,
+            paramLabel = "LABEL",
+            split = ",",
+            description = "Also show the metrics by node, kind, role, region, or a NodeLabel of your own such as com.acme.Labels.SPEED."
+                    + " Splits figures and exported tables too. Repeatable, or a list a,b.")
+    private List<String> labels = new ArrayList<>();
+
     boolean isGiven() {
-        return !texts.isEmpty() || every != null;
+        return !texts.isEmpty() || every != null || !labels.isEmpty();
     }
 
-    /** Rejects both options in a mode that cannot export. */
+    /** Returns the name of an option that was given. */
+    String typed() {
+        return !labels.isEmpty() ? BY : texts.isEmpty() && every != null ? "--every" : "--export";
+    }
+
+    /** Rejects these options in a mode that cannot export. */
     public void rejectWith(String mode) {
         if (isGiven()) {
-            throw new InvalidInputException(
-                    (texts.isEmpty() ? "--every" : "--export") + " cannot be combined with " + mode);
+            throw new InvalidInputException(typed() + " cannot be combined with " + mode);
         }
+    }
+
+    private Split parts() {
+        Split parts = Split.NONE;
+        for (String label : labels) {
+            parts = switch (label) {
+                case "node" -> parts.byNode();
+                case "kind" -> parts.byKind();
+                case "role" -> parts.by(NodeLabel.ROLE);
+                case "region" -> parts.by(NodeLabel.REGION);
+                default -> parts.by(ownLabel(label));
+            };
+        }
+        return parts;
+    }
+
+    private static NodeLabel ownLabel(String text) {
+        if (!MetricConstants.isConstant(text)) {
+            throw new InvalidInputException(BY + " " + text + " must be one of " + String.join(", ", LABELS)
+                    + ", or a static field of type NodeLabel such as com.acme.Labels.SPEED" + Suggestions.didYouMean(text, LABELS));
+        }
+        return MetricConstants.load("label", text, NodeLabel.class);
     }
 
     /**
@@ -105,7 +145,10 @@ public final class ExportOption {
                             : ""));
         }
         Duration period = every == null ? Duration.ofSeconds(1) : OptionValues.duration("--every", every);
-        return new Exports(session, targets, Split.NONE.every(period));
+        if (labels.isEmpty() && targets.stream().anyMatch(target -> target.kind == Kind.TABLE)) {
+            throw new InvalidInputException("--export table requires " + BY + "; without it, use --report FILE.csv or --out");
+        }
+        return new Exports(session, targets, Split.NONE.every(period), parts());
     }
 
     private static Target target(String text) {

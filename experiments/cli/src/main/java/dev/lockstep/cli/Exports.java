@@ -1,5 +1,12 @@
 package dev.lockstep.cli;
 
+import dev.lockstep.results.Frame;
+import dev.lockstep.views.FrameFiles;
+import dev.lockstep.protocol.Metric;
+import org.jspecify.annotations.Nullable;
+import dev.lockstep.scenario.RealResult;
+import dev.lockstep.study.real.ReplicaResources;
+import java.util.stream.Stream;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.experiment.DataTable;
@@ -28,17 +35,20 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * The files of {@code --export}, and the {@link RecordedPlots}. A command calls {@link #begin}, attaches a {@link Capture} to each run, adds the captures in order,
+ * The files of {@code --export}, the table of {@code --by}, and the {@link RecordedPlots}. A command calls {@link #begin}, attaches a {@link Capture} to each run, adds the captures in order,
  * and calls {@link #write}. No file has its name before that. Without the option, these steps do nothing.
  */
 @Internal
 public final class Exports implements AutoCloseable {
-    private static final Split TRAFFIC = Split.NONE.byNode().byKind();
     private static final int MAX_PROBLEMS = 3;
 
     private final CommandSession session;
     private final List<ExportOption.Target> targets;
     private final Split periods;
+
+    /** The nodes, kinds and labels of {@code --by}. */
+    private final Split parts;
+
     private final RecordedPlots plots;
     private final Map<ExportOption.Kind, Table> tables = new EnumMap<>(ExportOption.Kind.class);
     private final Map<ExportOption.Target, EventExport> streams = new LinkedHashMap<>();
@@ -46,22 +56,28 @@ public final class Exports implements AutoCloseable {
     private final List<String> problems = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
     private boolean isSimulated = true;
+    private @Nullable Frame resources;
 
     private record Table(RecordedRuns rows, Function<Scenario, MetricRecorder> recorder) {}
 
-    Exports(CommandSession session, List<ExportOption.Target> targets, Split periods) {
+    Exports(CommandSession session, List<ExportOption.Target> targets, Split periods, Split parts) {
+        this.parts = parts;
         this.session = session;
         this.targets = targets;
-        this.periods = periods;
+        this.periods = periods.andPartsOf(parts);
         this.plots = new RecordedPlots(session.reports());
     }
 
     public static Exports none(CommandSession session) {
-        return new Exports(session, List.of(), Split.NONE);
+        return new Exports(session, List.of(), Split.NONE, Split.NONE);
     }
 
     public boolean isRequested() {
-        return !targets.isEmpty() || plots.isRequested();
+        return !targets.isEmpty() || plots.isRequested() || isSplit();
+    }
+
+    private boolean isSplit() {
+        return !parts.equals(Split.NONE);
     }
 
     /** Begins the export of one run in real time. */
@@ -75,7 +91,17 @@ public final class Exports implements AutoCloseable {
                 throw new InvalidInputException(target + " requires a simulation; --out writes resources.csv");
             }
         }
+        if (parts.dividesNodes() && scenario.deployment().capabilities().hasProcesses()) {
+            throw new InvalidInputException("--by requires real threads or a simulation; --verbose lists each process");
+        }
         begin(scenario, 1);
+    }
+
+    /** Adds the resources of a run on real threads to what {@code --by} prints. */
+    public void addResources(Scenario scenario, RealResult result) {
+        if (parts.dividesNodes()) {
+            resources = ReplicaResources.of(List.of(new ReplicaResources.Run(Map.of(), scenario, result)), parts);
+        }
     }
 
     /** Begins the export of some runs of one scenario. */
@@ -94,28 +120,32 @@ public final class Exports implements AutoCloseable {
         if (session.reports().recordedPlots().stream().anyMatch(PlotRequest::isOverTime)) {
             requireRows(periods, scenarios, runs);
         }
-        plots.begin(scenarios, parameters, periods, isSimulated);
+        parts.requireApplicable(scenarios);
+        Split ofReplicas = parts.dividesNodes() ? parts : parts.byNode();
+        TimelineColumns shown = isSplit() ? TimelineColumns.ofParts(scenarios, measured, isSimulated, parts) : null;
+        plots.begin(scenarios, parameters, periods, parts, shown, isSimulated);
+        if (shown != null) {
+            requireRows(parts, scenarios, runs);
+            tables.put(ExportOption.Kind.TABLE, table(parts, shown, "--by omits what cannot be split that way: "));
+        }
         for (ExportOption.Target target : targets) {
             switch (target.kind()) {
                 case TIMELINE -> {
                     requireRows(periods, scenarios, runs);
                     tables.computeIfAbsent(
-                            target.kind(), first -> timeline(new TimelineColumns(scenarios, measured, isSimulated)));
+                            target.kind(),
+                            first -> table(
+                                    periods,
+                                    new TimelineColumns(scenarios, measured, isSimulated, periods),
+                                    "the timeline omits what cannot be recorded over time: "));
                 }
-                case TRAFFIC -> {
-                    requireRows(TRAFFIC, scenarios, runs);
-                    RecordedRuns rows = new RecordedRuns(TRAFFIC, TimelineColumns.OF_TRAFFIC);
-                    tables.put(target.kind(), new Table(rows, scenario -> rows.newRecorder()));
-                }
-                case UTILIZATION -> {
-                    requireRows(periods.byNode(), scenarios, runs);
-                    RecordedRuns rows = new RecordedRuns(periods.byNode(), TimelineColumns.OF_REPLICAS);
-                    tables.put(target.kind(), new Table(rows, scenario -> rows.newRecorder()));
-                }
+                case TRAFFIC -> addTable(target, ofReplicas.byKind(), TimelineColumns.OF_TRAFFIC, scenarios, runs);
+                case UTILIZATION -> addTable(target, periods.andPartsOf(ofReplicas), TimelineColumns.OF_REPLICAS, scenarios, runs);
                 case REQUESTS ->
                     streams.put(target, new EventExport(target.file(), Request.class, Split.NONE, parameters));
                 case MESSAGES ->
                     streams.put(target, new EventExport(target.file(), Sent.class, Split.NONE, parameters));
+                case TABLE -> {}
             }
         }
         tables.values().forEach(table -> table.rows.addParameters(parameters));
@@ -126,13 +156,17 @@ public final class Exports implements AutoCloseable {
         Split.requireRows(scenarios.stream().mapToDouble(split::rows).sum() * runs / scenarios.size());
     }
 
-    private Table timeline(TimelineColumns columns) {
+    private void addTable(ExportOption.Target target, Split split, List<Metric> columns, List<Scenario> scenarios, int runs) {
+        requireRows(split, scenarios, runs);
+        RecordedRuns rows = new RecordedRuns(split, columns);
+        tables.put(target.kind(), new Table(rows, scenario -> rows.newRecorder()));
+    }
+
+    private Table table(Split split, TimelineColumns columns, String omission) {
         if (!columns.omitted().isEmpty()) {
-            note("the timeline omits what cannot be recorded over time: " + String.join(", ", columns.omitted()));
+            note(omission + String.join(", ", columns.omitted()));
         }
-        return new Table(
-                new RecordedRuns(periods, columns.all()),
-                scenario -> new MetricRecorder(periods, columns.of(scenario)));
+        return new Table(new RecordedRuns(split, columns.all()), scenario -> new MetricRecorder(split, columns.of(scenario)));
     }
 
     /** Adds a line to print after the files. */
@@ -164,6 +198,11 @@ public final class Exports implements AutoCloseable {
 
     /** Takes a step towards a table, which all files of its kind share. */
     private void attempt(ExportOption.Kind kind, Runnable step) {
+        if (kind == ExportOption.Kind.TABLE) {
+            // it is printed, also without a file
+            step.run();
+            return;
+        }
         session.reports()
                 .attempt(
                         targets.stream()
@@ -201,8 +240,9 @@ public final class Exports implements AutoCloseable {
 
     /** Writes the files and prints their names. After Ctrl-C it writes only the figures, which can say that they are incomplete. */
     public void write() {
+        printParts();
         plots.write();
-        if (targets.isEmpty()) {
+        if (targets.isEmpty() && !isSplit()) {
             return;
         }
         for (ExportOption.Target target : targets) {
@@ -217,10 +257,22 @@ public final class Exports implements AutoCloseable {
             });
             unwritten.remove(target.file());
         }
-        if (unwritten.size() < targets.size()) {
+        if (unwritten.size() < targets.size() || isSplit()) {
             allNotes().forEach(note -> session.messages().println("note: " + note));
         }
         session.messages().flush();
+    }
+
+    private void printParts() {
+        Table table = tables.get(ExportOption.Kind.TABLE);
+        if (table == null || session.isInterrupted()) {
+            return;
+        }
+        // the notes follow the files
+        Stream.concat(Stream.ofNullable(resources), Stream.of(table.rows.frame()))
+                .filter(rows -> !rows.rows().isEmpty())
+                .map(rows -> FrameFiles.text(rows.explained(List.of(), List.of()).means()))
+                .forEach(text -> session.messages().println(System.lineSeparator() + text));
     }
 
     private long write(ExportOption.Target target) {

@@ -40,7 +40,7 @@ final class PlotOption {
             converter = Parser.class,
             description = "Write a figure as .svg, .pdf, .png or .html, such as cost.pdf:x=nodes,y=latency.p50,log=y."
                     + " x is a parameter, a metric or seconds; each other parameter gives lines. cdf=METRIC draws a"
-                    + " distribution over the seeds, and cdf=latency over the requests. Instead of y: bars=METRIC or box=METRIC."
+                    + " distribution over the seeds, cdf=latency over the requests, and cdf=delivery over the nodes that gossip reaches. Instead of y: bars=METRIC or box=METRIC."
                     + " heatmap=METRIC colours the parameters x and y. Further keys: title, xtitle, ytitle, size=400x240,"
                     + " xrange=0..10, yrange, and legend=top, bottom, right or none. Repeatable.")
     List<PlotRequest> requests = new ArrayList<>();

@@ -65,9 +65,13 @@ record PlotRequest(
         return DataCharts.SECONDS.equals(x);
     }
 
-    /** Returns whether it shows the distribution of the latency over the requests. */
+    /** Returns whether it shows the distribution of the latency over the requests, or of the delivery times. */
     boolean isOfRequests() {
-        return kind == Kind.CDF && metrics.equals(List.of("latency"));
+        return (kind == Kind.CDF && metrics.equals(List.of("latency"))) || isOfDeliveries();
+    }
+
+    boolean isOfDeliveries() {
+        return kind == Kind.CDF && metrics.equals(List.of("delivery"));
     }
 
     /** Returns whether it needs recorders in the runs, as {@code --export} does. */

@@ -1,5 +1,9 @@
 package dev.lockstep.cli;
 
+import java.util.stream.IntStream;
+import dev.lockstep.results.ListView;
+import com.google.common.collect.Lists;
+import org.jspecify.annotations.Nullable;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.experiment.Figure;
 import dev.lockstep.measure.RunRecorder;
@@ -19,7 +23,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** The figures of {@code --plot} over time or over requests, whose rows {@link Exports} records like those of its files. */
+/** The figures of {@code --plot} over time, over requests or by label, whose rows {@link Exports} records like those of its files. */
 final class RecordedPlots {
     private final ReportFiles reports;
     private final List<Source> sources = new ArrayList<>();
@@ -44,9 +48,10 @@ final class RecordedPlots {
     /**
      * Prepares the tables.
      *
+     * @param shown the columns of the table of {@code --by}, or null without that option
      * @throws InvalidInputException if a figure cannot be recorded in these scenarios
      */
-    void begin(List<Scenario> scenarios, List<String> parameters, Split periods, boolean isSimulated) {
+    void begin(List<Scenario> scenarios, List<String> parameters, Split periods, Split parts, @Nullable TimelineColumns shown, boolean isSimulated) {
         for (PlotRequest plot : reports.recordedPlots()) {
             plot.validating(
                     () -> Figure.requireLines(scenarios.stream().distinct().count()
@@ -54,7 +59,9 @@ final class RecordedPlots {
             plot.validating(() -> sources.add(
                     plot.isOverTime()
                             ? overTime(plot, scenarios, parameters, periods, isSimulated)
-                            : ofRequests(plot, scenarios, parameters)));
+                            : plot.isOfRequests() || shown == null
+                                    ? ofRequests(plot, scenarios, parameters, parts)
+                                    : ofParts(plot, scenarios, parameters, parts, shown, isSimulated)));
         }
     }
 
@@ -63,24 +70,55 @@ final class RecordedPlots {
         Function<Scenario, MetricRegistry> registry = isSimulated ? MetricRegistry::of : MetricRegistry::ofReal;
         MetricRegistry known = scenarios.stream().map(registry).reduce(MetricRegistry.common(), MetricRegistry::and);
         List<String> names = known.resolve(plot.metrics());
-        TimelineColumns columns = new TimelineColumns(scenarios, names, isSimulated).only(names);
+        TimelineColumns columns = new TimelineColumns(scenarios, names, isSimulated, periods).only(names);
         PlotRequest.requireOneUnit(columns.all());
         RecordedRuns rows = new RecordedRuns(periods, columns.all());
         rows.addParameters(parameters);
         Function<Frame, List<String>> drawing = table -> plot.save(table, DataCharts.SECONDS, columns.all());
+        return recording(plot, rows, periods, columns, drawing);
+    }
+
+    private static Source ofParts(
+            PlotRequest plot, List<Scenario> scenarios, List<String> parameters, Split parts, TimelineColumns shown, boolean isSimulated) {
+        MetricRegistry known = scenarios.stream().map(MetricRegistry::of).reduce(MetricRegistry.common(), MetricRegistry::and);
+        plot.metrics().forEach(known::require);
+        List<String> names = known.resolve(plot.names().filter(name -> known.findWritten(name).isPresent()).toList());
+        TimelineColumns columns = plot.metrics().isEmpty() ? shown : TimelineColumns.ofParts(scenarios, names, isSimulated, parts);
+        RecordedRuns rows = new RecordedRuns(parts, columns.all());
+        rows.addParameters(parameters);
+        plot.require(wanted -> withColumns(rows.frame(), known, wanted), List.of());
+        return recording(plot, rows, parts, columns, table -> plot.save(wanted -> withColumns(table, known, wanted)));
+    }
+
+    /** Returns the named columns of a table, or all if there are no names. */
+    private static Frame withColumns(Frame table, MetricRegistry known, List<String> names) {
+        int[] columns = names.stream().map(known::require).mapToInt(table::columnOf).toArray();
+        return names.isEmpty()
+                ? table
+                : table.with(
+                        table.labels(),
+                        ListView.of(columns.length, i -> table.metrics().get(columns[i])),
+                        Lists.transform(
+                                table.rows(),
+                                row -> new Frame.Row(row.labels(), IntStream.of(columns).<@Nullable Record>mapToObj(row.values()::get).toList(), row.verdict(), row.caveat(), row.ofRun())));
+    }
+
+    private static Source recording(
+            PlotRequest plot, RecordedRuns rows, Split split, TimelineColumns columns, Function<Frame, List<String>> drawing) {
         return new Source(plot, rows::frame, drawing, (cell, scenario, run) -> {
-            MetricRecorder recorder = new MetricRecorder(periods, columns.of(scenario));
+            MetricRecorder recorder = new MetricRecorder(split, columns.of(scenario));
             run.accept(recorder);
             return result -> rows.add(cell, result, recorder);
         });
     }
 
-    private static Source ofRequests(PlotRequest plot, List<Scenario> scenarios, List<String> parameters) {
-        scenarios.forEach(RequestRows::requireAwaitedRequests);
-        if (scenarios.stream().allMatch(scenario -> scenario.clients() == 0)) {
+    private static Source ofRequests(PlotRequest plot, List<Scenario> scenarios, List<String> parameters, Split parts) {
+        RequestRows.Subject subject = plot.isOfDeliveries() ? RequestRows.Subject.DELIVERY : RequestRows.Subject.REQUEST;
+        scenarios.forEach(subject::requireIn);
+        if (!plot.isOfDeliveries() && scenarios.stream().allMatch(scenario -> scenario.clients() == 0)) {
             throw new InvalidInputException("cdf=latency needs requests, but the scenario has no clients");
         }
-        RequestRows rows = RequestRows.counted();
+        RequestRows rows = RequestRows.counted(subject, parts);
         rows.addParameters(parameters);
         Function<Frame, List<String>> drawing =
                 table -> plot.save(table, table.metrics(), () -> rows.distribution(table));

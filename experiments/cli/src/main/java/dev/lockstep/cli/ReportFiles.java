@@ -204,7 +204,9 @@ public final class ReportFiles {
 
     /** A run in real time samples its resources in any case. */
     private boolean isRecorded(PlotRequest plot) {
-        return plot.isRecorded()
+        OptionSpec by = session.command().findOption(ExportOption.BY);
+        boolean isSplit = by != null && !by.stringValues().isEmpty();
+        return (plot.isRecorded() || isSplit)
                 && !(plot.isOfSamples() && session.command().name().equals("real"));
     }
 

@@ -1,5 +1,6 @@
 package dev.lockstep.cli;
 
+import java.util.function.BiFunction;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.metric.MetricRecorder;
 import dev.lockstep.metric.MetricRegistry;
@@ -20,7 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Chooses the metrics of an exported timeline. */
+/** Chooses the metrics of an exported timeline, or of the table of {@code --by}. */
 final class TimelineColumns {
     static final List<Metric> OF_REQUESTS = List.of(
             Metrics.OFFERED,
@@ -42,20 +43,64 @@ final class TimelineColumns {
      *
      * @param measured the names given with {@code --measure}
      */
-    TimelineColumns(List<Scenario> scenarios, List<String> measured, boolean isSimulated) {
+    TimelineColumns(List<Scenario> scenarios, List<String> measured, boolean isSimulated, Split split) {
+        this(scenarios, measured, isSimulated, split, (scenario, registry) -> {
+            List<Metric> first = new ArrayList<>(scenario.clients() > 0 || !isSimulated ? OF_REQUESTS : OF_TRAFFIC);
+            if (split.dividesNodes() && isSimulated && scenario.clients() > 0) {
+                first.addAll(OF_TRAFFIC);
+            }
+            registry.all().stream().filter(SpreadMetrics.REACHED::equals).forEach(first::add);
+            return first;
+        });
+    }
+
+    /**
+     * Takes the measured metrics, or else those of requests or deliveries, and of the replicas' load.
+     *
+     * @throws InvalidInputException if none can be split
+     */
+    static TimelineColumns ofParts(List<Scenario> scenarios, List<String> measured, boolean isSimulated, Split parts) {
+        boolean hasDefaults = measured.isEmpty() || !isSimulated;
+        TimelineColumns chosen = new TimelineColumns(
+                scenarios, measured, isSimulated, parts, (scenario, registry) -> hasDefaults ? usual(scenario, registry, isSimulated) : List.of());
+        if (chosen.columns.isEmpty()) {
+            throw new InvalidInputException("--by cannot split " + String.join(" or ", chosen.omitted)
+                    + "; measure throughput, latency.*, delivery times, messages, bytes, utilization, the protocol's allocation or heap, or a signal");
+        }
+        return chosen;
+    }
+
+    private static List<Metric> usual(Scenario scenario, MetricRegistry registry, boolean isSimulated) {
+        List<Metric> usual = new ArrayList<>();
+        if (!registry.onlyAcceptsItems() && (scenario.clients() > 0 || !isSimulated)) {
+            usual.addAll(List.of(Metrics.THROUGHPUT, Metrics.LATENCY_P50, Metrics.LATENCY_P99));
+        }
+        Stream.of(SpreadMetrics.DELIVERY_P50, SpreadMetrics.DELIVERY_P99).forEach(metric -> registry.find(metric.name()).ifPresent(usual::add));
+        if (isSimulated) {
+            usual.addAll(List.of(Metrics.MESSAGES, Metrics.BYTES, Metrics.CPU_UTILIZATION));
+        }
+        return usual;
+    }
+
+    private TimelineColumns(
+            List<Scenario> scenarios,
+            List<String> measured,
+            boolean isSimulated,
+            Split split,
+            BiFunction<Scenario, MetricRegistry, List<Metric>> defaults) {
         List<String> taken =
                 measured.stream().anyMatch(YieldingMetrics::isYielded) ? YieldingMetrics.takenIn(scenarios) : List.of();
         for (Scenario scenario : scenarios) {
             MetricRegistry registry = isSimulated ? MetricRegistry.of(scenario) : MetricRegistry.ofReal(scenario);
-            List<Metric> wanted = new ArrayList<>(scenario.clients() > 0 || !isSimulated ? OF_REQUESTS : OF_TRAFFIC);
-            registry.all().stream().filter(SpreadMetrics.REACHED::equals).forEach(wanted::add);
+            List<Metric> wanted = new ArrayList<>(defaults.apply(scenario, registry));
+            wanted.removeIf(metric -> !MetricRecorder.supports(split, metric));
             measured.forEach(name -> registry.findWritten(name).ifPresent(wanted::add));
             registry.all().stream().filter(TimelineColumns::isSignal).forEach(wanted::add);
             wanted.removeIf(metric -> taken.contains(metric.name()) && YieldingMetrics.yields(metric));
             for (Metric metric : wanted) {
-                if (MetricRecorder.supports(metric)
+                if (MetricRecorder.supports(split, metric)
                         && (isSimulated || !MetricRecorder.isUsage(metric))
-                        && (isSimulated || !new MetricRecorder(Split.NONE, List.of(metric)).needsMessages())) {
+                        && (isSimulated || !new MetricRecorder(Split.NONE, List.of(metric)).needsSimulation())) {
                     columns.putIfAbsent(metric.name(), metric);
                 } else {
                     omitted.add(metric.name());

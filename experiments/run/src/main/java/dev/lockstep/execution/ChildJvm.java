@@ -1,6 +1,14 @@
 package dev.lockstep.execution;
 
+import java.util.stream.Collectors;
+import java.io.File;
+import java.util.Objects;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import java.net.URISyntaxException;
+import java.net.URLClassLoader;
 import dev.lockstep.node.Internal;
+import java.net.URL;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -24,6 +32,44 @@ public final class ChildJvm {
             });
         }
         return builder;
+    }
+
+    /** Returns a process builder whose JVM has only the options of the command. */
+    public static ProcessBuilder withoutOptionVariables(List<String> command) {
+        ProcessBuilder builder = new ProcessBuilder(command);
+        VARIABLES.forEach(builder.environment()::remove);
+        return builder;
+    }
+
+    /** Returns a class path with Lockstep and the user's code, including what the current command has added. */
+    public static String classPath() {
+        ClassLoader own = ChildJvm.class.getClassLoader();
+        // under exec:java, java.class.path is Maven's own
+        Stream<String> ofJvm = own instanceof URLClassLoader
+                ? Stream.of()
+                : Stream.of("jdk.module.path", "java.class.path").flatMap(name -> Stream.ofNullable(System.getProperty(name)));
+        Stream<String> ofLoaders = Stream.of(own, Thread.currentThread().getContextClassLoader())
+                .flatMap(loader -> Stream.iterate(loader, Objects::nonNull, ClassLoader::getParent).toList().reversed().stream())
+                .flatMap(loader -> loader instanceof URLClassLoader urls ? placesOf(urls).stream() : Stream.of())
+                .map(Path::toString);
+        return Stream.concat(ofJvm, ofLoaders).distinct().collect(Collectors.joining(File.pathSeparator));
+    }
+
+    /** Returns the jars and class directories of a class loader. */
+    public static List<Path> placesOf(URLClassLoader loader) {
+        return Stream.of(loader.getURLs())
+                .filter(url -> url.getProtocol().equals("file"))
+                .map(ChildJvm::path)
+                .toList();
+    }
+
+    /** Returns the path of a {@code file} URL. */
+    public static Path path(URL url) {
+        try {
+            return Path.of(url.toURI());
+        } catch (URISyntaxException e) {
+            throw new IllegalStateException("no path for " + url, e);
+        }
     }
 
     static String withoutConflicts(String options) {

@@ -23,4 +23,13 @@ public record ReachGauge(Observer observer, List<SpreadMeasure> groups) {
                 .filter(Double::isFinite)
                 .average();
     }
+
+    /** Passes on the pairs that are still pending, and returns whether a backlog makes all times lower bounds. */
+    public boolean endPairs(long endNanos) {
+        boolean hasBacklog = false;
+        for (SpreadMeasure group : groups) {
+            hasBacklog |= group.endPairs(endNanos);
+        }
+        return hasBacklog;
+    }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.measure;
 
+import java.util.function.LongConsumer;
 import dev.lockstep.fault.FaultEvent;
 import dev.lockstep.measure.RecordedRequest.Ending;
 import dev.lockstep.node.Internal;
@@ -20,6 +21,7 @@ public final class RunFeed implements OperationTracker.Listener {
     private final Runnable stop;
     private final List<RunRecorder> recorders = new ArrayList<>();
     private final ClientCrashes crashes = new ClientCrashes();
+    private LongConsumer earlier = nowNanos -> {};
     private @Nullable RuntimeException failure;
 
     /** Creates the feed of a run that has not begun. It calls {@code stop} if a recorder fails. */
@@ -32,6 +34,26 @@ public final class RunFeed implements OperationTracker.Listener {
 
     public void add(RunRecorder recorder) {
         recorders.add(recorder);
+    }
+
+    /** Sets a source that must pass everything from before a time to the recorders, ahead of the events of that time. */
+    public void interleave(LongConsumer source) {
+        earlier = source;
+    }
+
+    private void catchUp(long nowNanos) {
+        try {
+            if (failure == null) {
+                earlier.accept(nowNanos);
+            }
+        } catch (RuntimeException e) {
+            fail(e);
+        }
+    }
+
+    private void fail(RuntimeException cause) {
+        failure = cause;
+        stop.run();
     }
 
     @Override
@@ -48,6 +70,7 @@ public final class RunFeed implements OperationTracker.Listener {
         };
         RecordedRequest request =
                 request(operation, timeNanos, ending, source.bounds().measures(operation.startNanos, timeNanos));
+        catchUp(timeNanos);
         deliver(recorder -> recorder.request(request));
     }
 
@@ -61,6 +84,7 @@ public final class RunFeed implements OperationTracker.Listener {
         if (event instanceof FaultEvent.Began began && Disturbances.disturbs(began)) {
             source.bounds().disturbed(timeNanos);
         }
+        catchUp(timeNanos);
         deliver(recorder -> recorder.event(timeNanos, node, event));
     }
 
@@ -70,6 +94,7 @@ public final class RunFeed implements OperationTracker.Listener {
 
     /** Delivers the pending requests, ends the recorders, and throws the first exception of any. */
     public void finish(long endNanos, long windowFromNanos) {
+        catchUp(endNanos + 1);
         if (failure != null) {
             throw failure;
         }
@@ -111,8 +136,7 @@ public final class RunFeed implements OperationTracker.Listener {
                 call.accept(recorders.get(i));
             }
         } catch (RuntimeException e) {
-            failure = e;
-            stop.run();
+            fail(e);
         }
     }
 }

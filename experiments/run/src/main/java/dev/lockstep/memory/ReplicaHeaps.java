@@ -1,5 +1,7 @@
 package dev.lockstep.memory;
 
+import java.util.Map;
+import java.util.TreeMap;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeWrapper;
 import dev.lockstep.realtime.HeapInspector.Heap;
@@ -22,7 +24,7 @@ public final class ReplicaHeaps {
      *
      * @param absentFraction the fraction of their true size for which they have allocated no payload
      */
-    public record Sizes(double meanBytes, long maxBytes, double absentFraction) {}
+    public record Sizes(double meanBytes, long maxBytes, double absentFraction, Map<Integer, Long> bytesByReplica) {}
 
     /** The parts of the live heap that the replicas refer to, and that only their storage refers to. */
     public record Shares(long replicaBytes, long storageBytes) {}
@@ -37,7 +39,7 @@ public final class ReplicaHeaps {
 
     /** Returns empty if no replica is up, or a part of any cannot be read. */
     public Optional<Sizes> sizes() {
-        LongSummaryStatistics sizes = new LongSummaryStatistics();
+        Map<Integer, Long> byReplica = new TreeMap<>();
         long allocatedBytes = 0;
         long absentBytes = 0;
         for (int id = 0; id < replicas.size(); id++) {
@@ -54,14 +56,15 @@ public final class ReplicaHeaps {
             HeldPayloads payloads = new HeldPayloads(layout, graph.objects());
             long allocated = objectBytes.getAsLong() + payloads.ownBytes(id);
             long absent = payloads.absentBytes(id);
-            sizes.accept(hasPayloads ? allocated + absent : allocated);
+            byReplica.put(id, hasPayloads ? allocated + absent : allocated);
             allocatedBytes += allocated;
             absentBytes += absent;
         }
         double absentFraction = (double) absentBytes / (absentBytes + allocatedBytes);
+        LongSummaryStatistics sizes = byReplica.values().stream().mapToLong(Long::longValue).summaryStatistics();
         return sizes.getCount() == 0
                 ? Optional.empty()
-                : Optional.of(new Sizes(sizes.getAverage(), sizes.getMax(), absentFraction));
+                : Optional.of(new Sizes(sizes.getAverage(), sizes.getMax(), absentFraction, byReplica));
     }
 
     /** Counts each object once. Returns empty if a part cannot be read, or the free heap is too small for the traversal. */

@@ -1,5 +1,6 @@
 package dev.lockstep.metric;
 
+import java.util.stream.Collectors;
 import dev.lockstep.check.FailedCode;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.UserClasses;
@@ -34,6 +35,9 @@ public final class MetricConstants {
         for (String text : texts) {
             if (text.equals(Metrics.OFFERED.name()) && known.get().find(text).isEmpty()) {
                 selection = with(selection, Metrics.class.getName() + ".OFFERED");
+            } else if (onRequest(text).isPresent() && known.get().find(text).isEmpty()) {
+                String name = onRequest(text).orElseThrow().name();
+                selection = known.get().find(name).isPresent() ? selection.with(name) : with(selection, text);
             } else if (isConstant(text) && known.get().find(text).isEmpty()) {
                 selection = with(selection, text);
             } else if (PercentileNames.parse(text).isPresent()) {
@@ -49,6 +53,11 @@ public final class MetricConstants {
         return selection;
     }
 
+    /** Returns the built-in metric of a name, among the costs and delivery percentiles that a run measures only on request. */
+    static Optional<Metric> onRequest(String name) {
+        return ProtocolCost.named(name).or(() -> DeliveryStatistic.named(name));
+    }
+
     /** Returns whether a string has the form of a class name followed by a field name. */
     public static boolean isConstant(String text) {
         return CONSTANT.matcher(text).matches() && !ResourceMetrics.isResource(text);
@@ -60,51 +69,49 @@ public final class MetricConstants {
         if (percentile.isPresent()) {
             return selection.with(percentile.get().metric());
         }
+        return selection.with(onRequest(constant).orElseGet(() -> load("metric", constant, Metric.class)), constant);
+    }
+
+    /**
+     * Returns the value of a static field.
+     *
+     * @param subject what error messages call it
+     */
+    public static <T> T load(String subject, String constant, Class<T> type) {
+        String named = subject + "=" + constant;
         int dot = constant.lastIndexOf('.');
-        List<Field> fields = Stream.of(
-                        owner(constant, constant.substring(0, Math.max(0, dot))).getDeclaredFields())
-                .filter(field -> field.getType() == Metric.class && Modifier.isStatic(field.getModifiers()))
+        List<Field> fields = Stream.of(owner(named, constant.substring(0, Math.max(0, dot))).getDeclaredFields())
+                .filter(field -> field.getType() == type && Modifier.isStatic(field.getModifiers()))
                 .toList();
+        String others = fields.stream().map(Field::getName).sorted().collect(Collectors.joining(", "));
         Field field = fields.stream()
                 .filter(candidate -> candidate.getName().equals(constant.substring(dot + 1)))
                 .findFirst()
-                .orElseThrow(() -> new InvalidInputException(
-                        "metric=" + constant + " must be a static field of type Metric; its class has "
-                                + (fields.isEmpty()
-                                        ? "none"
-                                        : String.join(
-                                                ", ",
-                                                fields.stream()
-                                                        .map(Field::getName)
-                                                        .sorted()
-                                                        .toList()))));
+                .orElseThrow(() -> new InvalidInputException(named + " must be a static field of type " + type.getSimpleName()
+                        + "; its class has " + (fields.isEmpty() ? "none" : others)));
         try {
             field.setAccessible(true);
-            if (field.get(null) instanceof Metric metric) {
-                return selection.with(metric, constant);
-            }
-            throw new InvalidInputException("metric=" + constant + " must not be null");
+            return Optional.ofNullable(type.cast(field.get(null)))
+                    .orElseThrow(() -> new InvalidInputException(named + " must not be null"));
         } catch (IllegalAccessException | ExceptionInInitializerError e) {
             throw new InvalidInputException(
-                    "metric=" + constant + " cannot be created: its class threw "
-                            + FailedCode.describe(Objects.requireNonNullElse(e.getCause(), e)),
+                    named + " cannot be created: its class threw " + FailedCode.describe(Objects.requireNonNullElse(e.getCause(), e)),
                     e);
         }
     }
 
-    private static Class<?> owner(String constant, String name) {
+    private static Class<?> owner(String named, String name) {
         try {
             return Class.forName(name, false, UserClasses.contextLoader());
         } catch (ClassNotFoundException e) {
             int dot = name.lastIndexOf('.');
             if (dot < 0) {
                 throw new InvalidInputException(
-                        "metric=" + constant
-                                + " must be a constant of a class on the class path; add its jar or directory with --with",
+                        named + " must be a constant of a class on the class path; add its jar or directory with --with",
                         e);
             }
             // the class may be nested
-            return owner(constant, name.substring(0, dot) + "$" + name.substring(dot + 1));
+            return owner(named, name.substring(0, dot) + "$" + name.substring(dot + 1));
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.metric;
 
+import dev.lockstep.measure.CostListener;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.Suggestions;
@@ -172,6 +173,9 @@ public final class MetricRegistry {
 
     /** Returns the registry for the runs of a scenario on real threads or processes, which also measure resources. */
     public static MetricRegistry ofReal(Scenario scenario) {
+        if (MetricSelection.of(scenario).added().stream().anyMatch(NodeColumns::isCost)) {
+            throw new InvalidInputException(CostListener.ONLY_SIMULATED);
+        }
         boolean hasProcesses = scenario.deployment().capabilities().hasProcesses();
         return of(scenario)
                 .with(ResourceMetrics.REGISTERED)
@@ -308,7 +312,7 @@ public final class MetricRegistry {
     private MetricRegistry withUnknown(Collection<String> names, Function<String, Metric> description) {
         return with(names.stream()
                 .filter(name -> !byName.containsKey(name))
-                .map(name -> ResourceMetrics.find(name).orElseGet(() -> description.apply(name)))
+                .map(name -> ResourceMetrics.find(name).or(() -> ProtocolCost.named(name)).orElseGet(() -> description.apply(name)))
                 .toList());
     }
 
@@ -516,6 +520,9 @@ public final class MetricRegistry {
         if (ResourceMetrics.isResource(name)
                 && byName.keySet().stream().noneMatch(known -> known.startsWith(namespace))) {
             return ResourceMetrics.measuredElsewhere(name);
+        }
+        if (MetricConstants.onRequest(name).isPresent()) {
+            return name + " is measured only on request: add --measure " + name + ", or pass it to measure in Java";
         }
         String reason = PercentileNames.whyUnknown(name, spellings())
                 .map(why -> "; " + why)

@@ -1,5 +1,9 @@
 package dev.lockstep.metric;
 
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
+import dev.lockstep.network.Topology;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.NumberFormats;
@@ -15,17 +19,21 @@ import java.time.Duration;
  */
 @Internal
 public record Split(
-        boolean isTimed, long fromNanos, long untilNanos, long stepNanos, boolean isByNode, boolean isByKind) {
+        boolean isTimed, long fromNanos, long untilNanos, long stepNanos, boolean isByNode, boolean isByKind, List<NodeLabel> labels) {
     /** One row for the run. */
-    public static final Split NONE = new Split(false, 0, Long.MAX_VALUE, Long.MAX_VALUE, false, false);
+    public static final Split NONE = new Split(false, 0, Long.MAX_VALUE, Long.MAX_VALUE, false, false, List.of());
 
     private static final int MAX_ROWS = 1_000_000;
+
+    /** The columns that any table may have. */
+    private static final List<String> RESERVED = List.of(
+            "seed", "node", "kind", "request", "delivery", "seconds", "fromSeconds", "untilSeconds", "quantile", "verdict", "caveat", "notes");
 
     public Split every(Duration interval) {
         if (interval.isNegative() || interval.isZero()) {
             throw new InvalidInputException("every=" + DurationText.format(interval) + " must be positive");
         }
-        return new Split(true, fromNanos, untilNanos, nanos(interval), isByNode, isByKind);
+        return new Split(true, fromNanos, untilNanos, nanos(interval), isByNode, isByKind, labels);
     }
 
     public Split between(Duration from, Duration until) {
@@ -33,7 +41,7 @@ public record Split(
             throw new InvalidInputException("from=" + DurationText.format(from)
                     + " must be 0 or more, and before until=" + DurationText.format(until));
         }
-        return new Split(true, nanos(from), nanos(until), stepNanos, isByNode, isByKind);
+        return new Split(true, nanos(from), nanos(until), stepNanos, isByNode, isByKind, labels);
     }
 
     private static long nanos(Duration time) {
@@ -41,11 +49,72 @@ public record Split(
     }
 
     public Split byNode() {
-        return new Split(isTimed, fromNanos, untilNanos, stepNanos, true, isByKind);
+        return new Split(isTimed, fromNanos, untilNanos, stepNanos, true, isByKind, labels);
     }
 
     public Split byKind() {
-        return new Split(isTimed, fromNanos, untilNanos, stepNanos, isByNode, true);
+        return new Split(isTimed, fromNanos, untilNanos, stepNanos, isByNode, true, labels);
+    }
+
+    public Split by(NodeLabel label) {
+        if (labels.contains(label)) {
+            return this;
+        } else if (RESERVED.contains(label.name()) || labelNames().contains(label.name())) {
+            throw taken(label.name());
+        }
+        List<NodeLabel> all = Stream.concat(labels.stream(), Stream.of(label)).toList();
+        return new Split(isTimed, fromNanos, untilNanos, stepNanos, isByNode, isByKind, all);
+    }
+
+    /** Returns a copy that is also split by the nodes, kinds and labels of another. */
+    public Split andPartsOf(Split other) {
+        Split all = new Split(isTimed, fromNanos, untilNanos, stepNanos, isByNode || other.isByNode, isByKind || other.isByKind, labels);
+        for (NodeLabel label : other.labels) {
+            all = all.by(label);
+        }
+        return all;
+    }
+
+    /** Returns whether a row covers only some of the nodes. */
+    public boolean dividesNodes() {
+        return isByNode || !labels.isEmpty();
+    }
+
+    public List<String> labelNames() {
+        return labels.stream().map(NodeLabel::name).toList();
+    }
+
+    /** Returns the columns that precede the seed: the parameters of a cell, and then the labels. */
+    public List<String> columnsAfter(Collection<String> parameters) {
+        labelNames().stream().filter(parameters::contains).findFirst().ifPresent(name -> {
+            throw taken(name);
+        });
+        return Stream.concat(parameters.stream(), labelNames().stream()).toList();
+    }
+
+    private static InvalidInputException taken(String label) {
+        return new InvalidInputException("label=" + label + " must have another name: a column of the table has this one");
+    }
+
+    /** Rejects a split by region if no scenario has regions. */
+    public void requireApplicable(List<Scenario> scenarios) {
+        if (labels.contains(NodeLabel.REGION)
+                && scenarios.stream().noneMatch(one -> one.network().topology() instanceof Topology.Regions)) {
+            throw new InvalidInputException("label=region needs a network with regions: set network.topology.regions");
+        }
+    }
+
+    /** Returns the period that contains a time. */
+    int indexOf(long timeNanos, long endNanos) {
+        return (int) ((Math.min(timeNanos, endNanos - 1) - fromNanos) / stepNanos);
+    }
+
+    long fromNanos(int period) {
+        return fromNanos + period * stepNanos;
+    }
+
+    long untilNanos(int period, long endNanos) {
+        return fromNanos(period) + Math.min(stepNanos, Math.min(untilNanos, endNanos) - fromNanos(period));
     }
 
     /** Returns whether a time is covered. The last instant of a run belongs to the period that ends with it. */

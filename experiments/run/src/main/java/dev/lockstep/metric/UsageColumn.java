@@ -1,5 +1,9 @@
 package dev.lockstep.metric;
 
+import java.util.stream.DoubleStream;
+import java.util.Optional;
+import dev.lockstep.measure.RunRecorder;
+import java.util.Set;
 import dev.lockstep.measure.UsageGauge;
 import dev.lockstep.measure.UsageGauge.Resource;
 import dev.lockstep.protocol.Metric;
@@ -21,14 +25,33 @@ final class UsageColumn {
     /** Null if the resource is unlimited, and after the run. */
     private @Nullable UsageGauge gauge;
 
+    /** Null unless the rows have labels. */
+    private final @Nullable LabelledGauge labelled;
+
     /** The boundary of the last reading. */
     private long readNanos;
 
-    UsageColumn(Split split, Resource resource, UsageGauge.Source gauges, long plannedEndNanos) {
+    UsageColumn(Split split, Resource resource, UsageGauge.Source gauges, RunRecorder.Start run, RowKeys keys) {
         this.split = split;
         isBytes = resource == Resource.DISK_BYTES;
-        untilNanos = Math.min(split.untilNanos(), plannedEndNanos);
-        gauge = (split.isTimed() ? gauges.ofPeriods(resource) : gauges.ofRun(resource)).orElse(null);
+        untilNanos = Math.min(split.untilNanos(), run.endNanos());
+        UsageGauge ofRun = split.isTimed() ? null : gauges.ofRun(resource).orElse(null);
+        UsageGauge ofPeriods =
+                split.isTimed() || !split.labels().isEmpty() ? gauges.ofPeriods(resource).orElse(null) : null;
+        labelled = split.labels().isEmpty() || ofPeriods == null
+                ? null
+                : new LabelledGauge(ofPeriods, ofRun, isBytes, keys, run.cluster().replicas());
+        gauge = labelled != null ? labelled : split.isTimed() ? ofPeriods : ofRun;
+    }
+
+    /** Returns the gauge that must learn of each change of labels, if the run is in progress. */
+    Optional<LabelledGauge> labelled() {
+        return gauge == null ? Optional.empty() : Optional.ofNullable(labelled);
+    }
+
+    /** Returns the keys of the rows with labels. */
+    Set<RowKey> keys() {
+        return labelled == null ? Set.of() : labelled.keys();
     }
 
     static @Nullable Resource resourceOf(Metric metric) {
@@ -57,7 +80,8 @@ final class UsageColumn {
                 : readNanos + Math.min(split.stepNanos(), untilNanos - readNanos);
     }
 
-    void sample() {
+    void sample(long nowNanos) {
+        labelled().ifPresent(rows -> rows.cut(nowNanos));
         UsageGauge source = Objects.requireNonNull(gauge);
         if (readNanos < split.fromNanos()) {
             source.readInto(beforeFirstPeriod -> {});
@@ -70,7 +94,7 @@ final class UsageColumn {
     }
 
     private double[] selected(double[] values) {
-        return split.isByNode() ? values : new double[] {values[values.length - 1]};
+        return split.dividesNodes() ? values : new double[] {values[values.length - 1]};
     }
 
     /** Completes the last period, which includes the last instant of the run. */
@@ -79,22 +103,32 @@ final class UsageColumn {
             return;
         }
         if (!split.isTimed() || (readNanos < endNanos && endNanos <= nextBoundaryNanos())) {
-            sample();
+            sample(endNanos);
         } else if (isBytes && !periods.isEmpty() && readNanos == endNanos) {
             double[] last = periods.getLast();
+            labelled().ifPresent(rows -> rows.cut(endNanos));
             double[] rest = selected(gauge.read());
-            Arrays.setAll(last, index -> last[index] + rest[index]);
+            for (int index = 0; index < last.length; index++) {
+                rest[index] = DoubleStream.of(last[index], rest[index]).filter(Double::isFinite).reduce(Double::sum).orElse(Double.NaN);
+            }
+            periods.set(periods.size() - 1, rest);
         }
         gauge = null;
     }
 
-    /** Returns the value of a replica, or of all for -1. Clients have none. */
+    /** Returns the value of a row. Clients have none. */
     @Nullable
-    Number value(int period, int node) {
-        if (period >= periods.size() || node >= periods.get(period).length - 1) {
+    Number value(int period, RowKey key) {
+        if (period >= periods.size()) {
             return null;
         }
-        double value = periods.get(period)[Math.max(0, node)];
+        double[] values = periods.get(period);
+        int index = labelled != null ? labelled.indexOf(key) : Math.max(0, key.node());
+        int rows = labelled == null && split.isByNode() ? values.length - 1 : values.length;
+        if (index < 0 || index >= rows || Double.isNaN(values[index])) {
+            return null;
+        }
+        double value = values[index];
         if (isBytes) {
             return (long) value;
         }

@@ -1,5 +1,6 @@
 package dev.lockstep.store;
 
+import dev.lockstep.execution.ChildJvm;
 import dev.lockstep.node.Internal;
 import java.io.File;
 import java.net.URISyntaxException;
@@ -77,26 +78,11 @@ public record Installation(Path library, Optional<Path> commandLine, List<Path> 
     public static Path locationOf(Class<?> type) {
         CodeSource source = type.getProtectionDomain().getCodeSource();
         URL url = source == null ? null : source.getLocation();
-        return url != null && isFile(url) ? path(url) : Path.of("").toAbsolutePath();
+        return url != null && url.getProtocol().equals("file") ? ChildJvm.path(url) : Path.of("").toAbsolutePath();
     }
 
     /** Returns the jars and class directories of a class loader. */
     public static List<Path> classPathOf(URLClassLoader loader) {
-        return Stream.of(loader.getURLs())
-                .filter(Installation::isFile)
-                .map(Installation::path)
-                .toList();
-    }
-
-    private static boolean isFile(URL url) {
-        return url.getProtocol().equals("file");
-    }
-
-    private static Path path(URL url) {
-        try {
-            return Path.of(url.toURI());
-        } catch (URISyntaxException e) {
-            throw new IllegalStateException("no path for " + url, e);
-        }
+        return ChildJvm.placesOf(loader);
     }
 }

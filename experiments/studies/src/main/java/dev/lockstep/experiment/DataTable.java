@@ -314,7 +314,7 @@ public final class DataTable {
 
     /**
      * Returns a column that identifies the rows: a parameter, {@code arm}, {@code seed}, {@code fromSeconds}, {@code untilSeconds},
-     * {@code node}, {@code kind}, {@code request} or {@code quantile}. After {@link #max}, its label has the place of each maximum.
+     * {@code node}, {@code kind}, the name of a {@code NodeLabel}, {@code request} or {@code quantile}. After {@link #max}, its label has the place of each maximum.
      *
      * @throws IllegalArgumentException if the table does not have the column
      */

@@ -1,5 +1,6 @@
 package dev.lockstep.experiment;
 
+import dev.lockstep.metric.NodeLabel;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InputFiles;
 import dev.lockstep.data.InvalidInputException;
@@ -37,7 +38,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Splits the metrics of simulated runs by time, node and kind, or exports their events. A query holds no data: each call of
+ * Splits the metrics of simulated runs by time, node, kind and label, or exports their events. A query holds no data: each call of
  * {@link #table} or {@link #export} executes its runs once, in parallel. Instances are immutable.
  *
  * <pre>{@code
@@ -150,6 +151,32 @@ public final class Query {
         return new Query(sources, split.byNode(), workers);
     }
 
+    /** Returns a copy with a row for each value of a label. It is that of the same node as with {@link #byNode}, or of a delivery's receiver. */
+    public Query by(NodeLabel label) {
+        Split labelled = split.by(label);
+        labelled.requireApplicable(scenarios());
+        return new Query(sources, labelled, workers);
+    }
+
+    /** Like {@link #by(NodeLabel)}: {@code by("speed", at -> at.node() < 200 ? "fast" : "slow")}. */
+    public Query by(String name, Function<NodeLabel.Subject, String> label) {
+        return by(NodeLabel.of(name, label));
+    }
+
+    /** Returns a copy with a row for each {@linkplain NodeLabel#ROLE role}, such as leader, follower and client. */
+    public Query byRole() {
+        return by(NodeLabel.ROLE);
+    }
+
+    /**
+     * Returns a copy with a row for each region.
+     *
+     * @throws IllegalArgumentException if the network has no regions
+     */
+    public Query byRegion() {
+        return by(NodeLabel.REGION);
+    }
+
     /** Returns a copy with a row for each kind of request, kind of message, or class of event. */
     public Query byKind() {
         return new Query(sources, split.byKind(), workers);
@@ -184,8 +211,24 @@ public final class Query {
      * @throws IllegalStateException if a repeated run has another fingerprint
      */
     public DataTable latencies() {
-        scenarios().forEach(RequestRows::requireAwaitedRequests);
-        RequestRows table = new RequestRows(split);
+        return waits(RequestRows.Subject.REQUEST);
+    }
+
+    /**
+     * Executes the runs, and returns a row with the time until each item reached each other node, in {@code deliverySeconds}. A node
+     * that never got it, or crashed first, has a lower bound. Items that may still have been spreading at the end have no rows.
+     *
+     * @throws IllegalArgumentException after {@link #every} or {@link #byKind}, if there are more than five million rows, or if the
+     *     protocol spreads no items
+     * @throws IllegalStateException if a repeated run has another fingerprint
+     */
+    public DataTable deliveries() {
+        return waits(RequestRows.Subject.DELIVERY);
+    }
+
+    private DataTable waits(RequestRows.Subject subject) {
+        scenarios().forEach(subject::requireIn);
+        RequestRows table = new RequestRows(subject, split);
         table.addParameters(parameters());
         execute(source -> table.newRecorder(), run -> table.add(run.source.cell, run.result, run.recorder));
         Frame frame = table.frame();

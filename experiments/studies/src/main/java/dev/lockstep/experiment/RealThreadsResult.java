@@ -1,5 +1,9 @@
 package dev.lockstep.experiment;
 
+import java.util.function.Function;
+import dev.lockstep.metric.NodeLabel;
+import dev.lockstep.study.real.ReplicaResources;
+import dev.lockstep.metric.Split;
 import com.google.common.collect.Lists;
 import dev.lockstep.metric.HeapProbing;
 import dev.lockstep.metric.MetricRegistry;
@@ -95,6 +99,38 @@ public final class RealThreadsResult extends StudyResult<RealThreadsResult> {
      */
     public DataTable timeline(Metric first, Metric... others) {
         return table(outcome.timeline(Lists.transform(Lists.asList(first, others), Metric::name)));
+    }
+
+    /**
+     * Returns the CPU time, allocation and heap per replica, with a row for each cell, value of a label and seed. The costs are per
+     * operation, or per second if none succeeded.
+     */
+    public DataTable by(NodeLabel label) {
+        return resources(Split.NONE.by(label));
+    }
+
+    /** Like {@link #by(NodeLabel)}: {@code by("speed", at -> at.node() < 2 ? "fast" : "slow")}. */
+    public DataTable by(String name, Function<NodeLabel.Subject, String> label) {
+        return by(NodeLabel.of(name, label));
+    }
+
+    /** Like {@link #by(NodeLabel)}, for each role. A replica that changes its role counts under each for its time. */
+    public DataTable byRole() {
+        return by(NodeLabel.ROLE);
+    }
+
+    /** Like {@link #by(NodeLabel)}, for each region. */
+    public DataTable byRegion() {
+        return by(NodeLabel.REGION);
+    }
+
+    /** Like {@link #by(NodeLabel)}, for each replica. */
+    public DataTable byNode() {
+        return resources(Split.NONE.byNode());
+    }
+
+    private DataTable resources(Split split) {
+        return table(ReplicaResources.of(ReplicaResources.runsOf(cells), split));
     }
 
     /** Returns the verdict of all checks, on real threads and in virtual time. It ignores thresholds and interference. */

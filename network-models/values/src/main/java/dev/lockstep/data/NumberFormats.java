@@ -31,7 +31,12 @@ public final class NumberFormats {
 
     /** Formats a count with a noun that has a regular plural, as in {@code 1 run} and {@code 2 runs}. */
     public static String counted(long count, String noun) {
-        return integer(count) + " " + noun + (count == 1 ? "" : "s");
+        return integer(count) + " " + (count == 1 ? noun : plural(noun));
+    }
+
+    /** Returns the regular plural of a noun, such as {@code runs} or {@code deliveries}. */
+    public static String plural(String noun) {
+        return noun.matches(".*[^aeiou]y") ? noun.substring(0, noun.length() - 1) + "ies" : noun + "s";
     }
 
     /** Formats a part of a count, as in {@code 1 of 2 runs}. */

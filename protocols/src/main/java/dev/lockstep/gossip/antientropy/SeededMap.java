@@ -37,11 +37,11 @@ final class SeededMap {
     /** Fills the empty map of a replica, and returns the seeded entries. */
     static List<Entry> seed(ReplicaMap empty, Seeding seeding, Cluster cluster, NodeContext context) {
         int newer = context.id() == 0 ? seeding.newer() : 0;
-        // on real threads, each replica owns the bytes of its values
+        // a replica whose heap is measured owns the bytes of its values
         if (newer > 0
                 || seeding.keys() == 0
                 || cluster.replicas() < MIN_SHARING_REPLICAS
-                || context.hostServices().isRealTime()) {
+                || context.hostServices().isMetered()) {
             return store(empty, seeding, newer);
         }
         SeededMap shared = SHARED.get(new Key(seeding, empty.tree().depth()));

@@ -21,7 +21,7 @@ class RumorAuditTest {
             public HostServices hostServices() {
                 return new HostServices() {
                     @Override
-                    public boolean isRealTime() {
+                    public boolean isMetered() {
                         return true;
                     }
                 };

@@ -306,6 +306,7 @@ final class RealSession {
             Attempt attempt = execute(Objects.requireNonNull(run), metrics);
             if (!hasWarmedUp || !isRepeatable || session.isInterrupted() || !settling.discards(attempt.result)) {
                 attempt.capture.add(attempt.result.asRunResult());
+                exports.addResources(onThreads, attempt.result);
                 bounds.add(attempt.result.asRunResult(), attempt.windows, "seed " + seed);
                 Pauses pauses = Objects.requireNonNull(run).pauses().orElse(null);
                 save(out -> RealFiles.writeMeasurements(out, pauses, attempt.result));

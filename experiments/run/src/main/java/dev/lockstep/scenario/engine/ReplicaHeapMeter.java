@@ -23,6 +23,7 @@ final class ReplicaHeapMeter {
     private final long neededMebibytes;
     private final SortedMap<Double, Double> meanMebibytesBySecond = new TreeMap<>();
     private long maxBytes;
+    private Map<Integer, Long> finalBytes = Map.of();
 
     ReplicaHeapMeter(int replicas, PayloadPlan plan) {
         this.replicas = replicas;
@@ -52,6 +53,7 @@ final class ReplicaHeapMeter {
         if (sizes == null) {
             return;
         }
+        finalBytes = sizes.bytesByReplica();
         metrics.put(ResourceValues.HEAP_PER_REPLICA, sizes.meanBytes() / MEBIBYTE);
         metrics.put(ResourceValues.LARGEST_REPLICA_HEAP, Math.max(maxBytes, sizes.maxBytes()) / MEBIBYTE);
         metrics.put(ResourceValues.ABSENT, sizes.absentFraction());
@@ -68,5 +70,10 @@ final class ReplicaHeapMeter {
             }
         });
         metrics.keySet().removeIf(name -> MissingPayloads.invalidate(name, metrics));
+    }
+
+    /** Returns the heap of each replica that was measured at the end. */
+    Map<Integer, Long> finalBytes() {
+        return finalBytes;
     }
 }

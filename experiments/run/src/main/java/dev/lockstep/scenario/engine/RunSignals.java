@@ -31,7 +31,7 @@ final class RunSignals {
         Scenario scenario = components.scenario();
         Stream<Metric> ofProtocol = components.deployment().protocol().metrics().stream()
                 .filter(metric -> metric.recipe() != null
-                        && (isSimulated || !recorderOf(List.of(metric)).needsMessages()));
+                        && (isSimulated || !recorderOf(List.of(metric)).needsSimulation()));
         Stream<Metric> selected =
                 MetricSelection.of(scenario).added().stream().filter(metric -> metric.recipe() != null);
         List<Metric> metrics = Stream.concat(ofProtocol, selected)
@@ -50,10 +50,10 @@ final class RunSignals {
         return ((ResultRecorder.Source) Objects.requireNonNull(metrics.get(0).recipe())).recorderOf(metrics);
     }
 
-    /** Ends the recording. */
-    void finish(Runnable finish) {
+    /** Runs a step of the recording, whose bad input is no defect of the run. */
+    void step(Runnable step) {
         rejecting(() -> {
-            finish.run();
+            step.run();
             return true;
         });
     }

@@ -31,11 +31,11 @@ final class LatencyCounts {
         return servedNanos.getTotalCount() + unserved == 0;
     }
 
-    DistributionPlot.Sample sampleMillis() {
+    DistributionPlot.Sample sample(double nanosPerUnit) {
         DoubleStream.Builder values = DoubleStream.builder();
         LongStream.Builder ranks = LongStream.builder();
         for (HistogramIterationValue step : servedNanos.recordedValues()) {
-            values.add(step.getValueIteratedTo() / 1e6);
+            values.add(step.getValueIteratedTo() / nanosPerUnit);
             ranks.add(step.getTotalCountToThisValue());
         }
         long[] rankOf = ranks.build().toArray();

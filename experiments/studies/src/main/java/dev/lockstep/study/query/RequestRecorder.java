@@ -1,5 +1,10 @@
 package dev.lockstep.study.query;
 
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import dev.lockstep.metric.RowKey;
+import dev.lockstep.metric.RowKeys;
 import dev.lockstep.measure.RecordedRequest;
 import dev.lockstep.measure.RecordedRequest.Ending;
 import dev.lockstep.measure.RunRecorder;
@@ -9,6 +14,8 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.sweep.Measured;
+import com.google.common.collect.Interner;
+import com.google.common.collect.Interners;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -19,53 +26,58 @@ import org.jspecify.annotations.Nullable;
 
 /** Records the requests of one run for {@link RequestRows}: the same ones that the built-in latency metrics count. */
 @Internal
-public final class RequestRecorder implements RunRecorder {
-    /** Requests in the order of their ends, in 24 bytes each, or only their {@link LatencyCounts}. */
+public final class RequestRecorder extends WaitRecorder {
+    /** Requests in the order of their ends, in 20 bytes each, or only their {@link LatencyCounts}. */
     static final class Requests {
         private long[] ids = new long[0];
         private long[] waitsNanos = new long[0];
-        private int[] nodes = new int[0];
-        private String[] kinds = new String[0];
+        private RowKey[] keys = new RowKey[0];
+        private final Interner<RowKey> distinctKeys = Interners.newStrongInterner();
         private final BitSet unserved = new BitSet();
 
         /** The unserved requests that wait until the end of the run. Until then, {@link #waitsNanos} has their starts. */
         private final BitSet failed = new BitSet();
 
-        private final List<RecordedRequest> inFlight = new ArrayList<>();
+        private final Map<RecordedRequest, RowKey> inFlight = new LinkedHashMap<>();
         private int size;
         private boolean isEmpty = true;
         private long omitted;
         private long slowestServedNanos;
-        private @Nullable LatencyCounts counts;
+        private @Nullable Map<RowKey, LatencyCounts> counts;
 
-        private Requests(boolean hasRows) {
-            counts = hasRows ? null : new LatencyCounts();
+        Requests(boolean hasRows) {
+            counts = hasRows ? null : new HashMap<>();
         }
 
-        private void add(RecordedRequest request) {
+        void add(RecordedRequest request, RowKey key) {
             if (request.ending() == Ending.IN_FLIGHT) {
-                inFlight.add(request);
+                inFlight.put(request, key);
             } else {
-                append(request);
+                append(request, key);
             }
         }
 
-        private void append(RecordedRequest request) {
+        /** Counts a wait that has no row. */
+        void omit() {
+            omitted++;
+        }
+
+        private void append(RecordedRequest request, RowKey key) {
             long waitNanos = Math.max(0, request.endNanos() - request.startNanos());
             if (request.ending() == Ending.SUCCEEDED) {
                 slowestServedNanos = Math.max(slowestServedNanos, waitNanos);
             }
             if (counts == null) {
-                appendRow(request, waitNanos);
+                appendRow(request, key, waitNanos);
             } else if (request.ending() == Ending.SUCCEEDED) {
-                counts.addServed(waitNanos);
+                counts.computeIfAbsent(key, first -> new LatencyCounts()).addServed(waitNanos);
             } else {
-                counts.addUnserved();
+                counts.computeIfAbsent(key, first -> new LatencyCounts()).addUnserved();
             }
             isEmpty = false;
         }
 
-        private void appendRow(RecordedRequest request, long waitNanos) {
+        private void appendRow(RecordedRequest request, RowKey key, long waitNanos) {
             RequestRows.requireRows(size + 1L);
             if (size == ids.length) {
                 resize(16 + size + size / 2);
@@ -77,21 +89,20 @@ public final class RequestRecorder implements RunRecorder {
             }
             ids[size] = request.id();
             waitsNanos[size] = hasFailed ? request.startNanos() : waitNanos;
-            nodes[size] = request.node();
-            kinds[size++] = request.kind();
+            keys[size++] = distinctKeys.intern(key);
         }
 
         /** As in the built-in metrics, an unserved request ranks slowest, and counts with its wait until the end of the run. */
-        private void end(long endNanos) {
+        void end(long endNanos) {
             // Every run ends with requests in flight. Only a wait longer than any latency shows something, such as a
             // final stall.
-            for (RecordedRequest request : inFlight) {
+            inFlight.forEach((request, key) -> {
                 if (request.endNanos() - request.startNanos() > slowestServedNanos) {
-                    append(request);
+                    append(request, key);
                 } else {
-                    omitted++;
+                    omit();
                 }
-            }
+            });
             inFlight.clear();
             resize(size);
             unserved.stream()
@@ -102,13 +113,12 @@ public final class RequestRecorder implements RunRecorder {
         private void resize(int capacity) {
             ids = Arrays.copyOf(ids, capacity);
             waitsNanos = Arrays.copyOf(waitsNanos, capacity);
-            nodes = Arrays.copyOf(nodes, capacity);
-            kinds = Arrays.copyOf(kinds, capacity);
+            keys = Arrays.copyOf(keys, capacity);
         }
 
         /** Returns the counts of a recorder without rows, which the caller pools, and forgets them. */
-        Optional<LatencyCounts> takeCounts() {
-            Optional<LatencyCounts> taken = Optional.ofNullable(counts);
+        Map<RowKey, LatencyCounts> takeCounts() {
+            Map<RowKey, LatencyCounts> taken = counts == null ? Map.of() : counts;
             counts = null;
             return taken;
         }
@@ -126,16 +136,12 @@ public final class RequestRecorder implements RunRecorder {
             return ids[index];
         }
 
-        int node(int index) {
-            return nodes[index];
+        RowKey key(int index) {
+            return keys[index];
         }
 
-        String kind(int index) {
-            return kinds[index];
-        }
-
-        Measured latencyMillis(int index) {
-            return new Measured(waitsNanos[index] / 1e6, unserved.get(index), 0, false);
+        Measured value(int index, double nanosPerUnit) {
+            return new Measured(waitsNanos[index] / nanosPerUnit, unserved.get(index), 0, false);
         }
     }
 
@@ -146,6 +152,7 @@ public final class RequestRecorder implements RunRecorder {
     private @Nullable Requests wholeRun;
 
     private @Nullable Start start;
+    private @Nullable RowKeys keys;
 
     RequestRecorder(Split split, boolean hasRows) {
         this.split = split;
@@ -153,11 +160,12 @@ public final class RequestRecorder implements RunRecorder {
         wholeRun = split.isTimed() ? null : new Requests(hasRows);
     }
 
+    @Override
     Requests requests() {
         return wholeRun == null ? selected : wholeRun;
     }
 
-    /** Returns whether the requests are those of the whole run, because its window is empty. */
+    @Override
     boolean lacksWindow() {
         return wholeRun != null && !wholeRun.isEmpty;
     }
@@ -165,19 +173,21 @@ public final class RequestRecorder implements RunRecorder {
     @Override
     public void begin(Start run) {
         start = run;
+        keys = new RowKeys(split, run);
     }
 
     @Override
     public void request(RecordedRequest request) {
         Start run = Objects.requireNonNull(start);
+        RowKey key = Objects.requireNonNull(keys).of(request.node(), request.kind());
         if (split.isTimed() ? split.contains(request.startNanos(), run.endNanos()) : request.isMeasured()) {
-            selected.add(request);
+            selected.add(request, key);
             if (wholeRun != null && request.ending() != Ending.IN_FLIGHT && hasWindow(run)) {
                 wholeRun = null;
             }
         }
         if (wholeRun != null && request.startNanos() >= run.warmUpNanos()) {
-            wholeRun.add(request);
+            wholeRun.add(request, key);
         }
     }
 
@@ -197,13 +207,5 @@ public final class RequestRecorder implements RunRecorder {
     }
 
     @Override
-    public boolean needsMessages() {
-        return false;
-    }
-
-    @Override
     public void event(long timeNanos, int node, ProtocolEvent event) {}
-
-    @Override
-    public void sent(long timeNanos, int node, int to, Message message) {}
 }

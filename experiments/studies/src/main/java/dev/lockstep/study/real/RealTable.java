@@ -1,5 +1,11 @@
 package dev.lockstep.study.real;
 
+import dev.lockstep.sweep.Estimate;
+import dev.lockstep.sweep.EstimateText;
+import dev.lockstep.metric.MetricLabel;
+import dev.lockstep.metric.NodeLabel;
+import dev.lockstep.measure.NodeRoles;
+import dev.lockstep.metric.Split;
 import com.google.common.collect.Lists;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.Metrics;
@@ -35,6 +41,9 @@ final class RealTable {
 
     private static final List<String> OF_CLIENTS =
             List.of(Metrics.THROUGHPUT.name(), Metrics.LATENCY_P50.name(), Metrics.LATENCY_P99.name());
+
+    /** More would not fit the summary, and are only in the details. */
+    private static final int MAX_ROLE_ROWS = 6;
 
     /** Includes the cells that an interrupted grid did not reach, so that the others keep their names. */
     private final List<Cell> planned;
@@ -87,9 +96,38 @@ final class RealTable {
             summary.answer(FrameText.table(table));
             outcome.figure("", table).chart(ResourceValues.CPU_PER_REPLICA);
         }
+        addRoles(outcome);
         summary.answer(FrameText.legend(table))
                 .answer(MixedPeriods.legendOfReal(registry, names))
                 .answer(JvmShares.lines(passed));
+    }
+
+    /** The mean hides a leader, which can cost many times as much as a follower. */
+    private void addRoles(Outcome outcome) {
+        Frame roles = ReplicaResources.of(ReplicaResources.runsOf(passed), Split.NONE.by(NodeLabel.ROLE)).means();
+        int column = roles.labelOf(NodeLabel.ROLE.name());
+        List<Frame.Row> up = roles.rows().stream().filter(row -> !row.labels().get(column).equals(NodeRoles.DOWN)).toList();
+        Frame shown = roles.with(roles.labels(), roles.metrics(), up);
+        if (shown.valuesOf(NodeLabel.ROLE.name()).size() < 2) {
+            return;
+        }
+        NamedTable table = outcome.detail("roles", "Replicas by role", shown);
+        if (up.size() <= MAX_ROLE_ROWS) {
+            table.unlisted();
+            outcome.summary().answer(new Facts(Lists.transform(up, row -> roleLine(shown, row))));
+        }
+    }
+
+    private static Fact roleLine(Frame roles, Frame.Row row) {
+        List<String> values = new ArrayList<>();
+        for (Metric metric : roles.metrics()) {
+            MetricLabel label = MetricLabel.of(metric);
+            Estimate mean = row.estimate(roles.columnOf(metric), metric);
+            if (mean != null) {
+                values.add(label.text().replace(" per replica", " ") + EstimateText.of(mean.mean()) + " " + label.unit());
+            }
+        }
+        return new Fact(String.join(" ", row.labels()), values.isEmpty() ? "not measured" : String.join(", ", values));
     }
 
     /** Returns the row of the only cell, with the reason for each value that it lacks. */

@@ -84,7 +84,7 @@ public final class DistributionPlot {
         }
         x.metrics().forEach(table::columnOf);
         String noun = table.labels().contains(Frame.REQUEST)
-                ? "request"
+                ? table.heading(Frame.REQUEST)
                 : table.labels().contains(Frame.FROM) ? "period" : "run";
         Map<List<String>, List<Frame.Row>> groups = table.groupsWithout(POOLED);
         double coarseness = Math.clamp(groups.size() * x.metrics().size() / FINE_CURVES, 1, MAX_COARSENESS);
@@ -104,7 +104,7 @@ public final class DistributionPlot {
         ChartAxis axis = x.axis();
         // an axis that ended with the curves would hide that they end below 1
         ChartAxis fraction =
-                ChartAxis.linear("cumulative fraction of " + noun + "s", "").withTicks(List.of(0, 1));
+                ChartAxis.linear("cumulative fraction of " + NumberFormats.plural(noun), "").withTicks(List.of(0, 1));
         notes.addAll(DeadlineText.legend(table, x.metrics()));
         return new DataCharts.Plot(Chart.of(axis.name(), axis, fraction, series), PlotNotes.of(table, bounds, notes));
     }
