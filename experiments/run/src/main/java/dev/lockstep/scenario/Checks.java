@@ -188,6 +188,12 @@ public record Checks(
         return stating(WATCHDOG, null);
     }
 
+    /** Returns a copy whose progress check derives its limit from the scenario. */
+    @Internal
+    public Checks withDefaultWatchdog() {
+        return RecordCopy.automatic(this, WATCHDOG, defaults().watchdog);
+    }
+
     /** Returns a copy with every check disabled, but with the same handling of exceptions in nodes. */
     @Internal
     public Checks withoutAny() {

@@ -28,6 +28,11 @@ public final class RecordCopy {
         return copy(original, component, value, unset -> unset.stating(component));
     }
 
+    /** Like {@link #with}, and marks the component as one that its user has left to be derived. */
+    public static <R extends Record> R automatic(R original, String component, @Nullable Object placeholder) {
+        return copy(original, component, placeholder, unset -> unset.withAutomatic(component));
+    }
+
     @SuppressWarnings("unchecked") // created by the constructor of the original's class
     private static <R extends Record> R copy(
             R original, String component, @Nullable Object value, UnaryOperator<UnsetFields> change) {

@@ -86,6 +86,7 @@ final class RealCalmPhase implements RealTimeHost.Epilogue {
             phase.cutShort("reached its limit of " + DurationText.format(limit));
             host.stop();
         } else {
+            phase.lateHealing().ifPresent(action -> action.run(host));
             host.schedule(lastNanos + CalmPhase.TICK_NANOS, _ -> tick(host, phase, fromNanos, limit));
         }
     }

@@ -115,6 +115,7 @@ final class SimulatedCalmPhase {
             isFast = true;
             simulation.schedule(tickNanos, phase.speedUp());
         }
+        phase.lateHealing().ifPresent(action -> simulation.schedule(tickNanos, action));
         tickNanos += CalmPhase.TICK_NANOS;
         return true;
     }

@@ -106,6 +106,22 @@ class CalmPhaseTest {
     }
 
     @Test
+    void aStoreThatIsAskedForNothingAfterItStopsIsNotBlamed() {
+        RunResult result =
+                Runner.run(scenario("protocol=raft; workload.openLoop.stop=3s; duration=2m; " + NO_QUORUM), 3);
+
+        assertThat(progress(result).status()).isEqualTo(PASSED);
+    }
+
+    @Test
+    void theRequestsOfACrashedClientAreNotOwed() {
+        RunResult result = Runner.run(
+                scenario("protocol=pbft; nodes=4; faults=[isolate: {node: 4, at: 3s}, crash: {node: 4, at: 4s}]"), 3);
+
+        assertThat(progress(result).status()).isEqualTo(PASSED);
+    }
+
+    @Test
     void aKnownFailureInTheCalmPhaseIsCountedAndIsNoPass() {
         RunResult result = Runner.run(
                 scenario(
