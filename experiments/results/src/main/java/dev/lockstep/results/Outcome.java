@@ -139,7 +139,7 @@ public final class Outcome {
         return named;
     }
 
-    /** Declares that the JSON is that of one run, which has no {@code status} and {@code tables}. */
+    /** Declares that the JSON is that of one run, which has its own verdicts and no {@code tables}. */
     public Outcome ofOneRun() {
         isOfOneRun = true;
         return this;

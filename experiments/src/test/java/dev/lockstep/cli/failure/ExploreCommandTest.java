@@ -7,6 +7,7 @@ import dev.lockstep.cli.CapturedOutput;
 import dev.lockstep.cli.ExitCode;
 import dev.lockstep.cli.Verbose;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.explore.store.CorpusStore;
 import dev.lockstep.sampling.SampleSize;
 import dev.lockstep.scenario.CheckSummary;
 import java.io.ByteArrayOutputStream;
@@ -43,6 +44,15 @@ class ExploreCommandTest {
     @Test
     void aBudgetInWhichNothingWasCheckedIsNoPass() {
         assertThat(run("explore", "raft", "--budget", "1ns")).isEqualTo(2);
+    }
+
+    @Test
+    void theVerdictIsPrintedIfTheProgressCannotBeSaved() throws IOException {
+        Files.writeString(CorpusStore.in(folder, "raft"), "a file in place of the directory");
+
+        assertThat(run("explore", "raft", "--seeds=1..3", "--out=" + folder)).isEqualTo(ExitCode.BAD_INPUT);
+        assertThat(text(out)).contains("3 runs", "no check failed");
+        assertThat(text(err)).contains("the progress was not saved");
     }
 
     @Test

@@ -37,10 +37,10 @@ public final class OutcomeJson {
     /** Returns a value that serializes as the JSON object. */
     public static Object of(Outcome outcome) {
         Map<String, Object> shared = new LinkedHashMap<>();
+        shared.put("status", outcome.status().name());
         if (!outcome.isOfOneRun()) {
             Map<String, Object> tables = new LinkedHashMap<>();
             outcome.tables().forEach(table -> tables.put(table.name(), of(table.frame())));
-            shared.put("status", outcome.status().name());
             shared.put("verdicts", Lists.transform(outcome.summary().verdicts(), Banner::text));
             shared.put("checks", outcome.log().checks());
             shared.put("notes", outcome.summary().notes());

@@ -27,6 +27,7 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
@@ -90,6 +91,11 @@ final class ExplorationSession implements HuntListener {
         // a budget that ends before the first run has checked nothing
         boolean isComplete = !hunt.isInterrupted() && (hunt.runs() > 0 || plan.runs() == 0);
         return artifacts.report(explorer.trail(), isComplete);
+    }
+
+    /** Returns why the exploration cannot be resumed where it ended, if it cannot. */
+    Optional<String> whyUnsaved() {
+        return store.whyUnsaved().or(corpus::whyUnsaved);
     }
 
     /** Groups the failures of the report, and adds the commands that follow from them. */

@@ -10,6 +10,7 @@ import dev.lockstep.explore.StrategyName;
 import dev.lockstep.explore.Trail;
 import dev.lockstep.explore.store.CorpusStore;
 import dev.lockstep.explore.store.CoverageFile;
+import dev.lockstep.explore.store.ProgressWrites;
 import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.shrink.LastingReplay;
@@ -54,6 +55,7 @@ final class ExplorationStore {
     /** The original seeds of the failures whose shrunk run has another, with the same keys. */
     private final Map<Long, Long> seeds = new HashMap<>();
 
+    private final ProgressWrites writes = new ProgressWrites();
     private final @Nullable ExploredCode code;
     private @Nullable String note;
     private final Trail before;
@@ -240,9 +242,17 @@ final class ExplorationStore {
                             steps(finding),
                             seeds.get(finding.runs())))
                     .toList();
-            HuntFile.of(plan, trail, findings, isComplete, code, revision).write(file);
-            CoverageFile.write(trail.hunt().coverage(), file);
+            Path target = file;
+            writes.attempt(() -> {
+                HuntFile.of(plan, trail, findings, isComplete, code, revision).write(target);
+                CoverageFile.write(trail.hunt().coverage(), target);
+            });
             savedNanos = System.nanoTime();
         }
+    }
+
+    /** Returns why the progress could not be saved, if it could not. */
+    Optional<String> whyUnsaved() {
+        return writes.failure();
     }
 }

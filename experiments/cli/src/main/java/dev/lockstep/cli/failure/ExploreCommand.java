@@ -180,7 +180,11 @@ public final class ExploreCommand extends Subcommand {
             ExplorationSession exploration = new ExplorationSession(plan, store, place, session, progress, failFast);
             session.onInterrupt(exploration::stop);
             HuntReport report = exploration.run();
-            return print(plan, report, exploration.sequel(report, runs -> repetition(plan, runs)), strict, session);
+            int exitCode =
+                    print(plan, report, exploration.sequel(report, runs -> repetition(plan, runs)), strict, session);
+            Optional<String> unsaved = exploration.whyUnsaved();
+            unsaved.ifPresent(reason -> session.warn("the progress was not saved: " + reason));
+            return unsaved.isPresent() && exitCode == ExitCode.HELD ? ExitCode.BAD_INPUT : exitCode;
         }
     }
 
