@@ -71,6 +71,11 @@ final class TriggerMatcher implements TriggerListener {
     }
 
     @Override
+    public boolean mayIntervene() {
+        return true;
+    }
+
+    @Override
     public void reached(TriggerPoint point, String type, Object subject, int node, int peer, long timeNanos) {
         if (point == TriggerPoint.RECEIVE && peer != NO_PEER && peer != node) {
             setLastSender(node, peer);

@@ -22,4 +22,9 @@ public interface TriggerListener {
      * @param peer the other endpoint of the message, or {@link #NO_PEER}
      */
     void reached(TriggerPoint point, String type, Object subject, int node, int peer, long timeNanos);
+
+    /** Returns whether the listener may inject a fault at a point, so that nothing after it may be decided in advance. */
+    default boolean mayIntervene() {
+        return false;
+    }
 }

@@ -9,7 +9,6 @@ import dev.lockstep.random.Mix;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,9 +49,9 @@ final class MergedLoops implements EventLoop {
     MergedLoops(SimulationBuilder builder, Partitioning partitioning, SharedState shared) {
         shared.timerSlots.ensureNodes(partitioning.nodes());
         shared.drawSlots.ensureNodes(partitioning.nodes());
-        all = Stream.generate(() ->
-                        new NodeLoop(builder, shared, partitioning.networks().get(), Long.MAX_VALUE))
-                .limit(1 + partitioning.count())
+        all = IntStream.rangeClosed(0, partitioning.count())
+                .mapToObj(index ->
+                        new NodeLoop(builder, shared, partitioning.networks().get(), Long.MAX_VALUE, index == 0))
                 .toList();
         control = all.get(0);
         current = control;

@@ -139,6 +139,11 @@ final class RenewalLoad implements ClientLoad {
         }
 
         @Override
+        public boolean isLoad() {
+            return true;
+        }
+
+        @Override
         public String describe() {
             return "renewal at client " + holder.node();
         }

@@ -100,6 +100,11 @@ final class ScriptLoad implements ClientLoad {
         }
 
         @Override
+        public boolean isLoad() {
+            return true;
+        }
+
+        @Override
         public String describe() {
             return "scripted invocation at client " + invoker.nodeOf(client);
         }

@@ -63,6 +63,11 @@ final class TraceLoad implements ClientLoad, HostAction {
     }
 
     @Override
+    public boolean isLoad() {
+        return true;
+    }
+
+    @Override
     public String describe() {
         return "operation " + next + " of the trace";
     }
