@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.metric.MetricRecorder;
 import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.metric.NodeLabel;
 import dev.lockstep.metric.Request;
 import dev.lockstep.metric.Signal;
 import dev.lockstep.metric.Split;
@@ -44,6 +45,7 @@ class ExportTest {
     private static final String SWEEP = "sweep ~s.yaml --set nodes=3,5 --seeds 1..3";
 
     static final Metric ALL = Signal.of(Request.class).sum("all");
+    static final NodeLabel PARITY = NodeLabel.of("parity", at -> at.node() % 2 == 0 ? "even" : "odd");
 
     @TempDir
     private Path directory;
@@ -302,6 +304,37 @@ class ExportTest {
         assertThat(execute(2, command)).isEmpty();
         assertThat(errors()).contains(message);
         assertThat(directory.toFile().list()).containsExactly("s.yaml");
+    }
+
+    @Test
+    void byPrintsATableAndSplitsTheExportsAndFigures() throws IOException {
+        String text = execute(
+                0,
+                SWEEP + " --by role," + ExportTest.class.getName() + ".PARITY --export table=~table.csv"
+                        + " --export traffic=~traffic.csv --export utilization=~use.csv --plot ~bytes.html:x=nodes,y=bytes"
+                        + " --plot ~cdf.html:cdf=latency");
+
+        assertThat(text).containsPattern("5 +leader +(even|odd) ");
+        assertThat(lines("traffic.csv").getFirst()).isEqualTo("nodes,role,parity,seed,kind,messages,bytes");
+        assertThat(sum("traffic.csv", "bytes")).isPositive().isEqualTo(sum("table.csv", "bytes"));
+        assertThat(column("use.csv", "role")).contains("leader", "follower");
+        assertThat(directory.resolve("bytes.html")).content().contains("leader");
+        assertThat(directory.resolve("cdf.html")).content().contains("parity=odd");
+    }
+
+    @Test
+    void byRejectsWhatItCannotSplit() {
+        Map.of(
+                        "run ~s.yaml --by rol", "did you mean role?",
+                        "run ~s.yaml --by region", "needs a network with regions",
+                        "run ~s.yaml --by role --measure downtimeSeconds", "--by cannot split downtimeSeconds",
+                        "run ~s.yaml --export table=~t.csv", "requires --by",
+                        "run ~s.yaml --plot ~d.svg:cdf=delivery", "spreads no items",
+                        "saturate ~s.yaml --by role", "--by")
+                .forEach((command, message) -> {
+                    execute(2, command);
+                    assertThat(errors()).contains(message);
+                });
     }
 
     private static String all(String subdirectory) {

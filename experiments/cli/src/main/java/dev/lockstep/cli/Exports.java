@@ -1,5 +1,6 @@
 package dev.lockstep.cli;
 
+import dev.lockstep.results.FrameText;
 import dev.lockstep.results.Frame;
 import dev.lockstep.views.FrameFiles;
 import dev.lockstep.protocol.Metric;
@@ -271,8 +272,12 @@ public final class Exports implements AutoCloseable {
         // the notes follow the files
         Stream.concat(Stream.ofNullable(resources), Stream.of(table.rows.frame()))
                 .filter(rows -> !rows.rows().isEmpty())
-                .map(rows -> FrameFiles.text(rows.explained(List.of(), List.of()).means()))
-                .forEach(text -> session.messages().println(System.lineSeparator() + text));
+                .map(rows -> rows.explained(List.of(), List.of()).means())
+                .forEach(means -> {
+                    session.messages().println();
+                    session.messages().println(FrameText.table(means));
+                    FrameText.legend(means).forEach(session.messages()::println);
+                });
     }
 
     private long write(ExportOption.Target target) {

@@ -40,7 +40,7 @@ public enum ProtocolCost implements ResultRecorder.Source {
     }
 
     public Metric metric() {
-        return description.lowerIsBetter().revised(1).computedBy(this);
+        return description.lowerIsBetter().acrossGroups(Metric.Aggregation.MEAN).revised(1).computedBy(this);
     }
 
     public static List<Metric> metrics() {

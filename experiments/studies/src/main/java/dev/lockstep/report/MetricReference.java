@@ -2,6 +2,7 @@ package dev.lockstep.report;
 
 import dev.lockstep.metric.CommonMetrics;
 import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.metric.ProtocolCost;
 import dev.lockstep.metric.ResourceMetrics;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Metric;
@@ -45,6 +46,7 @@ public final class MetricReference {
                     MetricRegistry.of(protocol).specific(),
                     protocol.metrics()));
         }
+        scopes.add(new Scope("requested", "Simulations, only with --measure", ProtocolCost.metrics(), List.of()));
         List<Metric> bench = Stream.concat(CommonMetrics.OF_HEAP.stream(), CommonMetrics.OF_SCALING.stream())
                 .toList();
         scopes.add(new Scope("bench", "Benchmark suites only", bench, List.of()));

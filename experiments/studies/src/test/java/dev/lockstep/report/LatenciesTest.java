@@ -20,7 +20,7 @@ import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
-import dev.lockstep.study.query.RequestRecorder;
+import dev.lockstep.study.query.WaitRecorder;
 import dev.lockstep.study.query.RequestRows;
 import dev.lockstep.sweep.Measured;
 import dev.lockstep.views.FrameFiles;
@@ -152,8 +152,8 @@ class LatenciesTest {
 
     @Test
     void aCountedDistributionHasNoLimitOnItsRequests() {
-        RequestRows rows = RequestRows.counted();
-        RequestRecorder recorder = rows.newRecorder();
+        RequestRows rows = RequestRows.counted(RequestRows.Subject.REQUEST, Split.NONE);
+        WaitRecorder recorder = rows.newRecorder();
         Run run = Runner.prepare(raft("clients: 0\nduration: 1s"), 1);
         run.record(recorder);
         RunResult result = run.execute(ProgressListener.NONE);
@@ -175,8 +175,8 @@ class LatenciesTest {
     @Tag("ci")
     @Test
     void aMillionRequestsAreReducedAndSaved(@TempDir Path directory) throws IOException {
-        RequestRows rows = new RequestRows(Split.NONE.between(ofSeconds(0), ofSeconds(1)));
-        RequestRecorder recorder = rows.newRecorder();
+        RequestRows rows = new RequestRows(RequestRows.Subject.REQUEST, Split.NONE.between(ofSeconds(0), ofSeconds(1)));
+        WaitRecorder recorder = rows.newRecorder();
         Run run = Runner.prepare(raft("clients: 0\nduration: 1s"), 1);
         run.record(recorder);
         RunResult result = run.execute(ProgressListener.cancellingWhen(() -> false));
