@@ -96,7 +96,7 @@ class ExportTest {
                 MetricRegistry.measuring(without, MetricSelection.NONE.with(ALL)),
                 MetricRegistry.measuring(without, MetricSelection.NONE.with(doubled)),
                 without);
-        TimelineColumns columns = new TimelineColumns(arms, List.of(), true);
+        TimelineColumns columns = new TimelineColumns(arms, List.of(), true, Split.NONE);
 
         double[] values = arms.stream()
                 .mapToDouble(arm -> {
@@ -226,7 +226,7 @@ class ExportTest {
                 new ExportOption.Target(ExportOption.Kind.TIMELINE, directory.resolve("b/t.csv")));
         Run run = Runner.prepare(Scenario.fromYaml(SCENARIO), 1);
 
-        try (Exports exports = new Exports(session, targets, Split.NONE.every(Duration.ofSeconds(1)))) {
+        try (Exports exports = new Exports(session, targets, Split.NONE.every(Duration.ofSeconds(1)), Split.NONE)) {
             exports.begin(run.scenario(), 1);
             Files.move(directory.resolve("a"), directory.resolve("gone"));
             exports.attach(Map.of(), run.scenario(), run::record).add(run.execute(ProgressListener.NONE));
@@ -261,7 +261,7 @@ class ExportTest {
                 .toList();
         Run run = Runner.prepare(Scenario.fromYaml(SCENARIO), 1);
 
-        try (Exports exports = new Exports(session, targets, Split.NONE.every(Duration.ofSeconds(1)))) {
+        try (Exports exports = new Exports(session, targets, Split.NONE.every(Duration.ofSeconds(1)), Split.NONE)) {
             exports.begin(run.scenario(), 2);
             exports.attach(Map.of(), run.scenario(), run::record).add(run.execute(ProgressListener.NONE));
             session.abandon();
