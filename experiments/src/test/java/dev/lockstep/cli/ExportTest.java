@@ -319,7 +319,7 @@ class ExportTest {
         assertThat(sum("traffic.csv", "bytes")).isPositive().isEqualTo(sum("table.csv", "bytes"));
         assertThat(column("use.csv", "role")).contains("leader", "follower");
         assertThat(directory.resolve("bytes.html")).content().contains("leader");
-        assertThat(directory.resolve("cdf.html")).content().contains("parity=odd");
+        assertThat(directory.resolve("cdf.html")).content().contains("client", "odd");
     }
 
     @Test

@@ -88,7 +88,7 @@ class StudyTest {
 
         String text = Files.readString(page);
         assertThat(text).containsSubsequence("Advice: Stay small.", "## Advice", "my traffic", "![My figure]");
-        assertThat(text.lines().filter(line -> line.startsWith("| ---"))).hasSize(2);
+        assertThat(text.lines().filter(line -> line.startsWith("| ---:"))).hasSize(2);
         assertThat(Pattern.compile("]\\(<(.+)>\\)").matcher(text).results())
                 .hasSizeGreaterThan(1)
                 .allSatisfy(link -> assertThat(

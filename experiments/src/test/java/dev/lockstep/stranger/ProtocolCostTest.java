@@ -56,7 +56,7 @@ class ProtocolCostTest {
     @Test
     void theBytesFollowTheArithmeticOfTheObjects() {
         DataTable table = Experiment.of(Scenario.fromYaml(WASTEFUL))
-                .compareWith("more", scenario -> scenario.set("options", "{wasted: 46, kept: 1000}"))
+                .vary("options", "{wasted: 45, kept: 0}", "{wasted: 46, kept: 1000}")
                 .measure(COSTS)
                 .seeds(1, 1)
                 .run()
@@ -126,7 +126,7 @@ class ProtocolCostTest {
 
     @Test
     void realThreadsAndThreadedLibrariesAreRejected() {
-        Scenario threaded = Scenario.fromYaml("{protocol: journal, nodes: 1, clients: 1, duration: 1s}");
+        Scenario threaded = Scenario.fromYaml("{protocol: journal, nodes: 1, clients: 1, duration: 2s}");
 
         assertThatThrownBy(Experiment.of(Scenario.fromYaml(RAFT)).measure(ALLOCATION)::runOnThreads)
                 .hasMessageContaining("only in a simulation");
