@@ -1,36 +1,40 @@
 package dev.lockstep.experiment;
 
-import java.util.stream.DoubleStream;
-import dev.lockstep.protocol.Metric;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
 import dev.lockstep.metric.Metrics;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.lockstep.study.query.RequestRows;
+import dev.lockstep.metric.NodeLabel;
+import dev.lockstep.protocol.Metric;
+import dev.lockstep.protocol.SpreadMetrics;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.protocol.SpreadMetrics;
+import dev.lockstep.study.query.RequestRows;
+import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.withinPercentage;
-import static org.assertj.core.api.Assertions.assertThat;
-import dev.lockstep.metric.NodeLabel;
 
 /** The distribution of delivery times. */
 class DeliveriesTest {
     private static final Metric TIME = RequestRows.DELIVERY;
-    private static final String BROADCAST = "{protocol: broadcast, nodes: 20, duration: 20s, workload: {openLoop: {rate: 5}}, %s}";
+    private static final String BROADCAST =
+            "{protocol: broadcast, nodes: 20, duration: 20s, workload: {openLoop: {rate: 5}}, %s}";
     private static final NodeLabel SIDE = NodeLabel.of("side", at -> at.node() < 5 ? "isolated" : "rest");
 
     @ParameterizedTest
     @ValueSource(strings = {"broadcast", "gossipsub", "rumor", "anti-entropy"})
     void aQueryAgreesWithTheMetricsOfTheRun(String protocol) {
-        Scenario scenario = Scenario.fromYaml("{protocol: %s, nodes: 20, duration: 30s, workload: {openLoop: {rate: 3}}}".formatted(protocol));
+        Scenario scenario = Scenario.fromYaml(
+                "{protocol: %s, nodes: 20, duration: 30s, workload: {openLoop: {rate: 3}}}".formatted(protocol));
         RunResult run = Runner.run(scenario, 1);
         double median = run.value(SpreadMetrics.DELIVERY_P50).orElseThrow();
         Query query = Query.of(scenario, run);
 
-        assertThat(query.table(SpreadMetrics.DELIVERY_P50).column(SpreadMetrics.DELIVERY_P50)[0]).isCloseTo(median, withinPercentage(0.5));
+        assertThat(query.table(SpreadMetrics.DELIVERY_P50).column(SpreadMetrics.DELIVERY_P50)[0])
+                .isCloseTo(median, withinPercentage(0.5));
         assertThat(query.deliveries().quantile(0.5).column(TIME)[0]).isCloseTo(median, withinPercentage(10));
     }
 
@@ -41,11 +45,16 @@ class DeliveriesTest {
         DataTable byNode = query.byNode().deliveries();
         DataTable bySide = query.by(SIDE).deliveries();
 
-        assertThat(DoubleStream.of(byNode.where("node", 0).column(TIME)).boxed()).isNotEmpty().containsOnly(Double.POSITIVE_INFINITY);
+        assertThat(DoubleStream.of(byNode.where("node", 0).column(TIME)).boxed())
+                .isNotEmpty()
+                .containsOnly(Double.POSITIVE_INFINITY);
         assertThat(all.quantile(0.99).column(TIME)[0]).isInfinite();
         assertThat(all.quantile(0.5).column(TIME)[0]).isFinite();
         assertThat(bySide.column(TIME)).isEqualTo(all.column(TIME));
-        assertThat(query.by(SIDE).table(SpreadMetrics.DELIVERY_P99).where("side", "isolated").column(SpreadMetrics.DELIVERY_P99)[0])
+        assertThat(query.by(SIDE)
+                        .table(SpreadMetrics.DELIVERY_P99)
+                        .where("side", "isolated")
+                        .column(SpreadMetrics.DELIVERY_P99)[0])
                 .isInfinite();
     }
 
@@ -67,7 +76,9 @@ class DeliveriesTest {
 
     @Test
     void aProtocolWithoutItemsAndASplitByKindAreRejected() {
-        assertThatThrownBy(Query.of(Scenario.fromYaml("protocol: raft"), 1)::deliveries).hasMessageContaining("latencies()");
-        assertThatThrownBy(Query.of(Scenario.fromYaml("protocol: rumor"), 1).byKind()::deliveries).hasMessageContaining("no kinds");
+        assertThatThrownBy(Query.of(Scenario.fromYaml("protocol: raft"), 1)::deliveries)
+                .hasMessageContaining("latencies()");
+        assertThatThrownBy(Query.of(Scenario.fromYaml("protocol: rumor"), 1).byKind()::deliveries)
+                .hasMessageContaining("no kinds");
     }
 }

@@ -1,27 +1,28 @@
 package dev.lockstep.experiment;
 
-import java.util.stream.DoubleStream;
-import java.util.DoubleSummaryStatistics;
-import java.time.Duration;
-import java.util.List;
-import org.junit.jupiter.params.provider.MethodSource;
-import dev.lockstep.protocol.Metric;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
 import dev.lockstep.metric.Metrics;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.lockstep.scenario.RealResult;
-import dev.lockstep.study.query.RequestRows;
-import dev.lockstep.scenario.Scenario;
+import dev.lockstep.metric.NodeLabel;
+import dev.lockstep.metric.Request;
 import dev.lockstep.metric.Sent;
 import dev.lockstep.metric.Signal;
+import dev.lockstep.protocol.Metric;
+import dev.lockstep.scenario.RealResult;
+import dev.lockstep.scenario.RoleUse;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.study.query.RequestRows;
+import java.time.Duration;
+import java.util.DoubleSummaryStatistics;
+import java.util.List;
+import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.withinPercentage;
-import static org.assertj.core.api.Assertions.assertThat;
-import dev.lockstep.metric.NodeLabel;
-import dev.lockstep.metric.Request;
-import dev.lockstep.scenario.RoleUse;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Metrics by role, region and the user's own class. */
 class LabelQueryTest {
@@ -40,7 +41,9 @@ class LabelQueryTest {
 
     private static final Metric SENT = Signal.of(Sent.class, Sent::bytes).rate("sentPerSecond");
     private static final Metric REQUESTS = Signal.of(Request.class).sum("requests");
-    private static final Metric[] SUMS = {Metrics.MESSAGES, Metrics.BYTES, Metrics.DISK_BYTES, Metrics.THROUGHPUT, SENT, REQUESTS};
+    private static final Metric[] SUMS = {
+        Metrics.MESSAGES, Metrics.BYTES, Metrics.DISK_BYTES, Metrics.THROUGHPUT, SENT, REQUESTS
+    };
     private static final Metric[] USAGE = {Metrics.CPU_UTILIZATION, Metrics.NIC_UTILIZATION, Metrics.DISK_UTILIZATION};
     private static final NodeLabel PARITY = NodeLabel.of("parity", at -> at.node() % 2 == 0 ? "even" : "odd");
     private static final Query RUN = Query.of(FAILOVER, 1);
@@ -50,7 +53,9 @@ class LabelQueryTest {
     }
 
     private static DoubleSummaryStatistics values(DataTable table, Metric metric) {
-        return DoubleStream.of(table.column(metric)).filter(value -> !Double.isNaN(value)).summaryStatistics();
+        return DoubleStream.of(table.column(metric))
+                .filter(value -> !Double.isNaN(value))
+                .summaryStatistics();
     }
 
     @ParameterizedTest
@@ -88,7 +93,10 @@ class LabelQueryTest {
     void aNodeThatChangesItsRoleCountsUnderEachForItsTime() {
         Metric[] metrics = {Metrics.MESSAGES, Metrics.CPU_UTILIZATION};
         DataTable first = RUN.byNode().byRole().table(metrics).where("node", 0);
-        DataTable beforeCrash = RUN.between(Duration.ZERO, Duration.ofSeconds(2)).byNode().table(metrics).where("node", 0);
+        DataTable beforeCrash = RUN.between(Duration.ZERO, Duration.ofSeconds(2))
+                .byNode()
+                .table(metrics)
+                .where("node", 0);
         DataTable leading = first.where("role", "leader");
 
         assertThat(first.labels("role")).containsExactly("down", "follower", "leader");
@@ -136,12 +144,19 @@ class LabelQueryTest {
     @Test
     void theRolesOnRealThreadsAddUpToAllReplicas() {
         Scenario scenario = FAILOVER.toBuilder().duration(Duration.ofSeconds(6)).build();
-        RealThreadsResult result = Experiment.of(scenario).runOnThreads(RealThreads.defaults().withWarmUp(Duration.ofMillis(500)));
+        RealThreadsResult result =
+                Experiment.of(scenario).runOnThreads(RealThreads.defaults().withWarmUp(Duration.ofMillis(500)));
         RealResult run = result.cells().getFirst().runs().getFirst();
 
-        assertThat(run.roles().stream().filter(use -> use.node() == 0)).extracting(RoleUse::role).contains("leader", "down");
-        assertThat(run.roles().stream().mapToLong(use -> use.use().allocatedBytes()).sum())
-                .isEqualTo(run.resources().replicas().stream().mapToLong(one -> one.use().allocatedBytes()).sum());
+        assertThat(run.roles().stream().filter(use -> use.node() == 0))
+                .extracting(RoleUse::role)
+                .contains("leader", "down");
+        assertThat(run.roles().stream()
+                        .mapToLong(use -> use.use().allocatedBytes())
+                        .sum())
+                .isEqualTo(run.resources().replicas().stream()
+                        .mapToLong(one -> one.use().allocatedBytes())
+                        .sum());
         for (Metric metric : List.of(Metrics.REPLICA_ALLOCATION_PER_OPERATION, Metrics.REPLICA_HEAP)) {
             assertThat(result.by("all", at -> "replicas").column(metric)[0])
                     .isCloseTo(result.estimate(metric).mean(), withinPercentage(1e-6));

@@ -1,12 +1,12 @@
 package dev.lockstep.stranger;
 
-import dev.lockstep.protocol.Cluster;
-import dev.lockstep.scenario.EchoProtocol;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
-import dev.lockstep.protocol.Protocol;
 import dev.lockstep.node.Timer;
+import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.Protocol;
+import dev.lockstep.scenario.EchoProtocol;
 
 /** The echo protocol, whose replicas also allocate an array for each message, and keep one. */
 public final class WastefulEcho implements Protocol<WastefulEcho.Options> {
@@ -32,7 +32,8 @@ public final class WastefulEcho implements Protocol<WastefulEcho.Options> {
 
     @Override
     public Node replica(Options options, Cluster cluster, NodeContext context) {
-        return new Replica(echo.replica(echo.defaultOptions(), cluster, context), options.wasted, new long[options.kept]);
+        return new Replica(
+                echo.replica(echo.defaultOptions(), cluster, context), options.wasted, new long[options.kept]);
     }
 
     @Override

@@ -111,7 +111,12 @@ final class ResourceMeter {
     @Nullable
     ThreadUse useOf(int replica) {
         Reading first = before;
-        return first == null ? null : replicas.get(replica).read().use().since(first.replicas.get(replica).use());
+        return first == null
+                ? null
+                : replicas.get(replica)
+                        .read()
+                        .use()
+                        .since(first.replicas.get(replica).use());
     }
 
     /** Returns whether the operating system reported the waits for a core and the use of the cores when measurement began. */

@@ -1,9 +1,9 @@
 package dev.lockstep.bench;
 
-import dev.lockstep.metric.ProtocolCost;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.cost.Costs;
 import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.metric.ProtocolCost;
 import dev.lockstep.metric.ResourceMetrics;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.LowerBound;
@@ -70,7 +70,8 @@ public final class BaselineRecorder implements SweepSink {
 
     private Baseline baseline(@Nullable Costs costs, Function<Cell, String> caseNames) {
         Set<String> threaded = protocolsThatDependOnJdk();
-        boolean hasProtocolCosts = plan.addedMetrics().stream().anyMatch(metric -> ProtocolCost.named(metric.name()).isPresent());
+        boolean hasProtocolCosts = plan.addedMetrics().stream()
+                .anyMatch(metric -> ProtocolCost.named(metric.name()).isPresent());
         List<BaselineCase> cases = new ArrayList<>();
         for (Cell cell : plan.cells()) {
             MetricRegistry metrics = MetricRegistry.of(cell.scenario());
@@ -83,7 +84,8 @@ public final class BaselineRecorder implements SweepSink {
                     null);
             cases.add(GateChoice.withDefault(one, metrics));
         }
-        return Baseline.of(plan.seeds(), cases, costs, !threaded.isEmpty() || hasProtocolCosts).withAdded(plan.addedMetrics());
+        return Baseline.of(plan.seeds(), cases, costs, !threaded.isEmpty() || hasProtocolCosts)
+                .withAdded(plan.addedMetrics());
     }
 
     private static SortedMap<String, Integer> revisions(MetricRegistry metrics, List<BaselineRun> runs) {

@@ -1,12 +1,9 @@
 package dev.lockstep.cost;
 
 import dev.lockstep.store.Installation;
-import java.io.File;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 
 /** Determines the class path of this JVM, for starting another JVM with the same classes. */
 public final class JvmClassPath {

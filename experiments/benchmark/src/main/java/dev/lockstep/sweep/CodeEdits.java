@@ -1,11 +1,10 @@
 package dev.lockstep.sweep;
 
-import org.jspecify.annotations.Nullable;
-import dev.lockstep.metric.ProtocolCost;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.control.ControllerSource;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.metric.ProtocolCost;
 import dev.lockstep.metric.StoredMetric;
 import dev.lockstep.scenario.Catalog;
 import dev.lockstep.scenario.RunResult;
@@ -22,6 +21,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Detects changes to the user's code that no hash shows, by repeating a sample of the stored runs: the function of an added metric, an
@@ -30,7 +30,6 @@ import java.util.stream.IntStream;
  */
 final class CodeEdits {
     private static final double MAX_COST_DRIFT = 0.01;
-
 
     /** With one seed per cell, a run of every cell would repeat the whole sweep. */
     private static final int MAX_SAMPLED_CELLS = 5;

@@ -1,9 +1,9 @@
 package dev.lockstep.cli;
 
-import dev.lockstep.metric.MetricConstants;
-import dev.lockstep.metric.NodeLabel;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.Suggestions;
+import dev.lockstep.metric.MetricConstants;
+import dev.lockstep.metric.NodeLabel;
 import dev.lockstep.metric.Split;
 import dev.lockstep.node.Internal;
 import java.nio.file.Files;
@@ -68,8 +68,9 @@ public final class ExportOption {
             names = BY,
             paramLabel = "LABEL",
             split = ",",
-            description = "Also show the metrics by node, kind, role, region, or a NodeLabel of your own such as com.acme.Labels.SPEED."
-                    + " Splits figures and exported tables too. Repeatable, or a list a,b.")
+            description =
+                    "Also show the metrics by node, kind, role, region, or a NodeLabel of your own such as com.acme.Labels.SPEED."
+                            + " Splits figures and exported tables too. Repeatable, or a list a,b.")
     private List<String> labels = new ArrayList<>();
 
     boolean isGiven() {
@@ -105,7 +106,8 @@ public final class ExportOption {
     private static NodeLabel ownLabel(String text) {
         if (!MetricConstants.isConstant(text)) {
             throw new InvalidInputException(BY + " " + text + " must be one of " + String.join(", ", LABELS)
-                    + ", or a static field of type NodeLabel such as com.acme.Labels.SPEED" + Suggestions.didYouMean(text, LABELS));
+                    + ", or a static field of type NodeLabel such as com.acme.Labels.SPEED"
+                    + Suggestions.didYouMean(text, LABELS));
         }
         return MetricConstants.load("label", text, NodeLabel.class);
     }
@@ -146,7 +148,8 @@ public final class ExportOption {
         }
         Duration period = every == null ? Duration.ofSeconds(1) : OptionValues.duration("--every", every);
         if (labels.isEmpty() && targets.stream().anyMatch(target -> target.kind == Kind.TABLE)) {
-            throw new InvalidInputException("--export table requires " + BY + "; without it, use --report FILE.csv or --out");
+            throw new InvalidInputException(
+                    "--export table requires " + BY + "; without it, use --report FILE.csv or --out");
         }
         return new Exports(session, targets, Split.NONE.every(period), parts());
     }

@@ -1,13 +1,5 @@
 package dev.lockstep.cli;
 
-import dev.lockstep.results.FrameText;
-import dev.lockstep.results.Frame;
-import dev.lockstep.views.FrameFiles;
-import dev.lockstep.protocol.Metric;
-import org.jspecify.annotations.Nullable;
-import dev.lockstep.scenario.RealResult;
-import dev.lockstep.study.real.ReplicaResources;
-import java.util.stream.Stream;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.experiment.DataTable;
@@ -17,10 +9,15 @@ import dev.lockstep.metric.Request;
 import dev.lockstep.metric.Sent;
 import dev.lockstep.metric.Split;
 import dev.lockstep.node.Internal;
+import dev.lockstep.protocol.Metric;
+import dev.lockstep.results.Frame;
+import dev.lockstep.results.FrameText;
 import dev.lockstep.scenario.MetricSelection;
+import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.study.query.RecordedRuns;
+import dev.lockstep.study.real.ReplicaResources;
 import dev.lockstep.sweep.EventExport;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -34,6 +31,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The files of {@code --export}, the table of {@code --by}, and the {@link RecordedPlots}. A command calls {@link #begin}, attaches a {@link Capture} to each run, adds the captures in order,
@@ -141,7 +140,8 @@ public final class Exports implements AutoCloseable {
                                     "the timeline omits what cannot be recorded over time: "));
                 }
                 case TRAFFIC -> addTable(target, ofReplicas.byKind(), TimelineColumns.OF_TRAFFIC, scenarios, runs);
-                case UTILIZATION -> addTable(target, periods.andPartsOf(ofReplicas), TimelineColumns.OF_REPLICAS, scenarios, runs);
+                case UTILIZATION ->
+                    addTable(target, periods.andPartsOf(ofReplicas), TimelineColumns.OF_REPLICAS, scenarios, runs);
                 case REQUESTS ->
                     streams.put(target, new EventExport(target.file(), Request.class, Split.NONE, parameters));
                 case MESSAGES ->
@@ -157,7 +157,8 @@ public final class Exports implements AutoCloseable {
         Split.requireRows(scenarios.stream().mapToDouble(split::rows).sum() * runs / scenarios.size());
     }
 
-    private void addTable(ExportOption.Target target, Split split, List<Metric> columns, List<Scenario> scenarios, int runs) {
+    private void addTable(
+            ExportOption.Target target, Split split, List<Metric> columns, List<Scenario> scenarios, int runs) {
         requireRows(split, scenarios, runs);
         RecordedRuns rows = new RecordedRuns(split, columns);
         tables.put(target.kind(), new Table(rows, scenario -> rows.newRecorder()));
@@ -167,7 +168,8 @@ public final class Exports implements AutoCloseable {
         if (!columns.omitted().isEmpty()) {
             note(omission + String.join(", ", columns.omitted()));
         }
-        return new Table(new RecordedRuns(split, columns.all()), scenario -> new MetricRecorder(split, columns.of(scenario)));
+        return new Table(
+                new RecordedRuns(split, columns.all()), scenario -> new MetricRecorder(split, columns.of(scenario)));
     }
 
     /** Adds a line to print after the files. */

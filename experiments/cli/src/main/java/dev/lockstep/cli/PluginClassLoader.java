@@ -5,6 +5,7 @@ import dev.lockstep.control.Controller;
 import dev.lockstep.data.ClassFiles;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.metric.NodeLabel;
 import dev.lockstep.network.LinkModel;
 import dev.lockstep.node.Internal;
 import dev.lockstep.probe.Probed;
@@ -160,7 +161,7 @@ public final class PluginClassLoader extends URLClassLoader implements Probed {
                     "must contain a protocol: a file META-INF/services/" + Protocol.class.getName()
                             + " that names its class; or a class that implements " + Controller.class.getName() + ", "
                             + LinkModel.class.getName() + " or "
-                            + Invariant.class.getName() + "; or a constant of type Metric");
+                            + Invariant.class.getName() + "; or a constant of type Metric or NodeLabel");
         }
         for (Protocol<?> protocol : Protocols.all()) {
             for (Method method : protocol.getClass().getMethods()) {
@@ -269,6 +270,7 @@ public final class PluginClassLoader extends URLClassLoader implements Probed {
                         .anyMatch(location -> ClassFiles.anyRefersTo(Controller.class, location)
                                 || ClassFiles.anyRefersTo(CatalogEntry.class, location)
                                 || ClassFiles.anyRefersTo(Metric.class, location)
+                                || ClassFiles.anyRefersTo(NodeLabel.class, location)
                                 || ClassFiles.anyRefersTo(LinkModel.class, location))
                 || files().stream()
                         .flatMap(main -> Stream.concat(Stream.of(main), ClassFiles.testClassesNextTo(main).stream()))

@@ -1,9 +1,6 @@
 package dev.lockstep.cli;
 
-import java.util.stream.IntStream;
-import dev.lockstep.results.ListView;
 import com.google.common.collect.Lists;
-import org.jspecify.annotations.Nullable;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.experiment.Figure;
 import dev.lockstep.measure.RunRecorder;
@@ -11,6 +8,7 @@ import dev.lockstep.metric.MetricRecorder;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.Split;
 import dev.lockstep.results.Frame;
+import dev.lockstep.results.ListView;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.study.query.RecordedRuns;
@@ -22,6 +20,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** The figures of {@code --plot} over time, over requests or by label, whose rows {@link Exports} records like those of its files. */
 final class RecordedPlots {
@@ -51,7 +51,13 @@ final class RecordedPlots {
      * @param shown the columns of the table of {@code --by}, or null without that option
      * @throws InvalidInputException if a figure cannot be recorded in these scenarios
      */
-    void begin(List<Scenario> scenarios, List<String> parameters, Split periods, Split parts, @Nullable TimelineColumns shown, boolean isSimulated) {
+    void begin(
+            List<Scenario> scenarios,
+            List<String> parameters,
+            Split periods,
+            Split parts,
+            @Nullable TimelineColumns shown,
+            boolean isSimulated) {
         for (PlotRequest plot : reports.recordedPlots()) {
             plot.validating(
                     () -> Figure.requireLines(scenarios.stream().distinct().count()
@@ -79,11 +85,19 @@ final class RecordedPlots {
     }
 
     private static Source ofParts(
-            PlotRequest plot, List<Scenario> scenarios, List<String> parameters, Split parts, TimelineColumns shown, boolean isSimulated) {
-        MetricRegistry known = scenarios.stream().map(MetricRegistry::of).reduce(MetricRegistry.common(), MetricRegistry::and);
+            PlotRequest plot,
+            List<Scenario> scenarios,
+            List<String> parameters,
+            Split parts,
+            TimelineColumns shown,
+            boolean isSimulated) {
+        MetricRegistry known =
+                scenarios.stream().map(MetricRegistry::of).reduce(MetricRegistry.common(), MetricRegistry::and);
         plot.metrics().forEach(known::require);
-        List<String> names = known.resolve(plot.names().filter(name -> known.findWritten(name).isPresent()).toList());
-        TimelineColumns columns = plot.metrics().isEmpty() ? shown : TimelineColumns.ofParts(scenarios, names, isSimulated, parts);
+        List<String> names = known.resolve(
+                plot.names().filter(name -> known.findWritten(name).isPresent()).toList());
+        TimelineColumns columns =
+                plot.metrics().isEmpty() ? shown : TimelineColumns.ofParts(scenarios, names, isSimulated, parts);
         RecordedRuns rows = new RecordedRuns(parts, columns.all());
         rows.addParameters(parameters);
         plot.require(wanted -> withColumns(rows.frame(), known, wanted), List.of());
@@ -92,7 +106,8 @@ final class RecordedPlots {
 
     /** Returns the named columns of a table, or all if there are no names. */
     private static Frame withColumns(Frame table, MetricRegistry known, List<String> names) {
-        int[] columns = names.stream().map(known::require).mapToInt(table::columnOf).toArray();
+        int[] columns =
+                names.stream().map(known::require).mapToInt(table::columnOf).toArray();
         return names.isEmpty()
                 ? table
                 : table.with(
@@ -100,11 +115,22 @@ final class RecordedPlots {
                         ListView.of(columns.length, i -> table.metrics().get(columns[i])),
                         Lists.transform(
                                 table.rows(),
-                                row -> new Frame.Row(row.labels(), IntStream.of(columns).<@Nullable Record>mapToObj(row.values()::get).toList(), row.verdict(), row.caveat(), row.ofRun())));
+                                row -> new Frame.Row(
+                                        row.labels(),
+                                        IntStream.of(columns)
+                                                .<@Nullable Record>mapToObj(row.values()::get)
+                                                .toList(),
+                                        row.verdict(),
+                                        row.caveat(),
+                                        row.ofRun())));
     }
 
     private static Source recording(
-            PlotRequest plot, RecordedRuns rows, Split split, TimelineColumns columns, Function<Frame, List<String>> drawing) {
+            PlotRequest plot,
+            RecordedRuns rows,
+            Split split,
+            TimelineColumns columns,
+            Function<Frame, List<String>> drawing) {
         return new Source(plot, rows::frame, drawing, (cell, scenario, run) -> {
             MetricRecorder recorder = new MetricRecorder(split, columns.of(scenario));
             run.accept(recorder);
@@ -113,7 +139,8 @@ final class RecordedPlots {
     }
 
     private static Source ofRequests(PlotRequest plot, List<Scenario> scenarios, List<String> parameters, Split parts) {
-        RequestRows.Subject subject = plot.isOfDeliveries() ? RequestRows.Subject.DELIVERY : RequestRows.Subject.REQUEST;
+        RequestRows.Subject subject =
+                plot.isOfDeliveries() ? RequestRows.Subject.DELIVERY : RequestRows.Subject.REQUEST;
         scenarios.forEach(subject::requireIn);
         if (!plot.isOfDeliveries() && scenarios.stream().allMatch(scenario -> scenario.clients() == 0)) {
             throw new InvalidInputException("cdf=latency needs requests, but the scenario has no clients");

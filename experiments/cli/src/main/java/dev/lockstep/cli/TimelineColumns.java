@@ -1,6 +1,5 @@
 package dev.lockstep.cli;
 
-import java.util.function.BiFunction;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.metric.MetricRecorder;
 import dev.lockstep.metric.MetricRegistry;
@@ -19,6 +18,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /** Chooses the metrics of an exported timeline, or of the table of {@code --by}. */
@@ -62,10 +62,15 @@ final class TimelineColumns {
     static TimelineColumns ofParts(List<Scenario> scenarios, List<String> measured, boolean isSimulated, Split parts) {
         boolean hasDefaults = measured.isEmpty() || !isSimulated;
         TimelineColumns chosen = new TimelineColumns(
-                scenarios, measured, isSimulated, parts, (scenario, registry) -> hasDefaults ? usual(scenario, registry, isSimulated) : List.of());
+                scenarios,
+                measured,
+                isSimulated,
+                parts,
+                (scenario, registry) -> hasDefaults ? usual(scenario, registry, isSimulated) : List.of());
         if (chosen.columns.isEmpty()) {
-            throw new InvalidInputException("--by cannot split " + String.join(" or ", chosen.omitted)
-                    + "; measure throughput, latency.*, delivery times, messages, bytes, utilization, the protocol's allocation or heap, or a signal");
+            throw new InvalidInputException(
+                    "--by cannot split " + String.join(" or ", chosen.omitted)
+                            + "; measure throughput, latency.*, delivery times, messages, bytes, utilization, the protocol's allocation or heap, or a signal");
         }
         return chosen;
     }
@@ -75,7 +80,8 @@ final class TimelineColumns {
         if (!registry.onlyAcceptsItems() && (scenario.clients() > 0 || !isSimulated)) {
             usual.addAll(List.of(Metrics.THROUGHPUT, Metrics.LATENCY_P50, Metrics.LATENCY_P99));
         }
-        Stream.of(SpreadMetrics.DELIVERY_P50, SpreadMetrics.DELIVERY_P99).forEach(metric -> registry.find(metric.name()).ifPresent(usual::add));
+        Stream.of(SpreadMetrics.DELIVERY_P50, SpreadMetrics.DELIVERY_P99)
+                .forEach(metric -> registry.find(metric.name()).ifPresent(usual::add));
         if (isSimulated) {
             usual.addAll(List.of(Metrics.MESSAGES, Metrics.BYTES, Metrics.CPU_UTILIZATION));
         }

@@ -1,16 +1,16 @@
 package dev.lockstep.execution;
 
-import java.util.stream.Collectors;
-import java.io.File;
-import java.util.Objects;
-import java.nio.file.Path;
-import java.util.stream.Stream;
-import java.net.URISyntaxException;
-import java.net.URLClassLoader;
 import dev.lockstep.node.Internal;
+import java.io.File;
+import java.net.URISyntaxException;
 import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Launches a child JVM whose garbage collector and heap size are set on its command line. */
 @Internal
@@ -47,9 +47,11 @@ public final class ChildJvm {
         // under exec:java, java.class.path is Maven's own
         Stream<String> ofJvm = own instanceof URLClassLoader
                 ? Stream.of()
-                : Stream.of("jdk.module.path", "java.class.path").flatMap(name -> Stream.ofNullable(System.getProperty(name)));
+                : Stream.of("jdk.module.path", "java.class.path")
+                        .flatMap(name -> Stream.ofNullable(System.getProperty(name)));
         Stream<String> ofLoaders = Stream.of(own, Thread.currentThread().getContextClassLoader())
-                .flatMap(loader -> Stream.iterate(loader, Objects::nonNull, ClassLoader::getParent).toList().reversed().stream())
+                .flatMap(loader ->
+                        Stream.iterate(loader, Objects::nonNull, ClassLoader::getParent).toList().reversed().stream())
                 .flatMap(loader -> loader instanceof URLClassLoader urls ? placesOf(urls).stream() : Stream.of())
                 .map(Path::toString);
         return Stream.concat(ofJvm, ofLoaders).distinct().collect(Collectors.joining(File.pathSeparator));

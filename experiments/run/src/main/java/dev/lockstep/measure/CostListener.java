@@ -7,8 +7,9 @@ import java.util.List;
 @Internal
 public interface CostListener {
     /** The error for real threads. */
-    String ONLY_SIMULATED = "the protocol's own allocation and heap are measured only in a simulation; on real threads, use"
-            + " resources.per_replica_operation_allocated_bytes and resources.per_replica_heap_mib";
+    String ONLY_SIMULATED =
+            "the protocol's own allocation and heap are measured only in a simulation; on real threads, use"
+                    + " resources.per_replica_operation_allocated_bytes and resources.per_replica_heap_mib";
 
     /** The size of a heap that was too large to traverse. */
     long UNKNOWN = -1;

@@ -1,17 +1,17 @@
 package dev.lockstep.measure;
 
+import dev.lockstep.fault.GroupedRoles;
+import dev.lockstep.host.NodeLifecycle;
+import dev.lockstep.node.Internal;
+import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.Roles;
 import java.util.Arrays;
 import java.util.BitSet;
-import dev.lockstep.protocol.Cluster;
-import dev.lockstep.fault.GroupedRoles;
+import java.util.List;
+import java.util.Objects;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
-import dev.lockstep.node.Internal;
-import java.util.List;
-import dev.lockstep.host.NodeLifecycle;
-import java.util.Objects;
-import dev.lockstep.node.ProtocolEvent;
-import dev.lockstep.protocol.Roles;
 import java.util.stream.Stream;
 
 /** Follows the role of every node through the events of a run. */
@@ -47,7 +47,9 @@ public final class NodeRoles {
 
     /** Returns the types of the events that can change a role. */
     public List<Class<? extends ProtocolEvent>> interests() {
-        return Stream.concat(interests.stream(), Stream.of(NodeLifecycle.class)).distinct().toList();
+        return Stream.concat(interests.stream(), Stream.of(NodeLifecycle.class))
+                .distinct()
+                .toList();
     }
 
     /** Returns the first of the protocol's roles that a node has, or else what it is without one. */

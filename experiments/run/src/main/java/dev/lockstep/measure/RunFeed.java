@@ -1,6 +1,5 @@
 package dev.lockstep.measure;
 
-import java.util.function.LongConsumer;
 import dev.lockstep.fault.FaultEvent;
 import dev.lockstep.measure.RecordedRequest.Ending;
 import dev.lockstep.node.Internal;
@@ -11,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Passes what happens in a run to its {@link RunRecorder}s, and keeps their exceptions away from the code under test. */

@@ -1,15 +1,15 @@
 package dev.lockstep.memory;
 
-import java.util.Map;
-import java.util.TreeMap;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeWrapper;
 import dev.lockstep.realtime.HeapInspector.Heap;
 import dev.lockstep.realtime.HeapInspector.NodeProcess;
 import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 
 /** Measures the replicas of a run on real threads, in this JVM's layout. */
 public final class ReplicaHeaps {
@@ -61,7 +61,8 @@ public final class ReplicaHeaps {
             absentBytes += absent;
         }
         double absentFraction = (double) absentBytes / (absentBytes + allocatedBytes);
-        LongSummaryStatistics sizes = byReplica.values().stream().mapToLong(Long::longValue).summaryStatistics();
+        LongSummaryStatistics sizes =
+                byReplica.values().stream().mapToLong(Long::longValue).summaryStatistics();
         return sizes.getCount() == 0
                 ? Optional.empty()
                 : Optional.of(new Sizes(sizes.getAverage(), sizes.getMax(), absentFraction, byReplica));

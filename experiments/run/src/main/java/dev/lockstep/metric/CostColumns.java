@@ -1,21 +1,21 @@
 package dev.lockstep.metric;
 
+import dev.lockstep.measure.CostListener;
+import dev.lockstep.measure.RunRecorder;
+import dev.lockstep.protocol.LowerBound;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.stream.Collectors;
-import dev.lockstep.measure.CostListener;
 import java.util.HashMap;
-import java.util.stream.IntStream;
 import java.util.List;
-import java.util.function.LongPredicate;
 import java.util.LongSummaryStatistics;
-import dev.lockstep.protocol.LowerBound;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import dev.lockstep.measure.RunRecorder;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.function.LongPredicate;
 import java.util.function.LongToDoubleFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Computes the {@link ProtocolCost}s of the rows of one run. A replica counts in a row while it is up and has that row's labels: if it
@@ -119,7 +119,8 @@ final class CostColumns implements CostListener {
             long untilNanos = split.untilNanos(spans.size(), plannedEndNanos);
             open.forEach(span -> span.end(fromNanos));
             spans.add(new Span(
-                    nanos -> split.contains(nanos, plannedEndNanos), nanos -> (Math.min(nanos, untilNanos) - fromNanos) / 1e9));
+                    nanos -> split.contains(nanos, plannedEndNanos),
+                    nanos -> (Math.min(nanos, untilNanos) - fromNanos) / 1e9));
             open = List.of(spans.getLast());
         }
         return open;
@@ -166,7 +167,9 @@ final class CostColumns implements CostListener {
         if (!split.isTimed()) {
             spans.remove(hasWindow ? 1 : 0);
         }
-        return Stream.concat(spans.stream().map(span -> span.rows), heaps.values().stream().map(Map.Entry::getValue))
+        return Stream.concat(
+                        spans.stream().map(span -> span.rows),
+                        heaps.values().stream().map(Map.Entry::getValue))
                 .flatMap(rows -> rows.keySet().stream())
                 .filter(key -> !split.isByKind() || !key.kind().isEmpty())
                 .collect(Collectors.toSet());
@@ -178,7 +181,8 @@ final class CostColumns implements CostListener {
         Row ofReplicas = rows.getOrDefault(key.ofAllKinds(), new Row());
         double bytes = (double) rows.getOrDefault(key, new Row()).allocatedBytes;
         return switch (cost) {
-            case ALLOCATION_PER_OPERATION -> ofReplicas.operations == 0 ? null : (Number) (bytes / ofReplicas.operations);
+            case ALLOCATION_PER_OPERATION ->
+                ofReplicas.operations == 0 ? null : (Number) (bytes / ofReplicas.operations);
             case ALLOCATION_RATE -> ofReplicas.seconds == 0 ? null : (Number) (bytes / ofReplicas.seconds);
             case HEAP -> heap(period, key);
         };
@@ -186,6 +190,8 @@ final class CostColumns implements CostListener {
 
     private @Nullable Number heap(int period, RowKey key) {
         Row row = heaps.getOrDefault(period, Map.entry(0L, Map.of())).getValue().get(key);
-        return row == null || row.heap.getMin() == UNKNOWN ? null : LowerBound.when(row.isHeapIncomplete, row.heap.getAverage());
+        return row == null || row.heap.getMin() == UNKNOWN
+                ? null
+                : LowerBound.when(row.isHeapIncomplete, row.heap.getAverage());
     }
 }

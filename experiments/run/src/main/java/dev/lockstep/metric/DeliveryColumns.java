@@ -1,14 +1,14 @@
 package dev.lockstep.metric;
 
+import dev.lockstep.gossip.SpreadTimes;
+import dev.lockstep.measure.ReachGauge;
+import dev.lockstep.measure.RunRecorder;
+import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.protocol.SpreadMeasure;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import dev.lockstep.node.ProtocolEvent;
-import dev.lockstep.measure.ReachGauge;
-import dev.lockstep.measure.RunRecorder;
-import dev.lockstep.protocol.SpreadMeasure;
-import dev.lockstep.gossip.SpreadTimes;
 
 /** Collects the delivery times of each row of one run. A pair counts for its receiver, in the period in which its item began. */
 final class DeliveryColumns {

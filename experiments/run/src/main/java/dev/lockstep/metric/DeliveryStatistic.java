@@ -1,15 +1,15 @@
 package dev.lockstep.metric;
 
-import java.util.List;
-import java.util.regex.Matcher;
-import dev.lockstep.protocol.Metric;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import java.util.regex.Pattern;
-import dev.lockstep.node.ProtocolEvent;
-import dev.lockstep.scenario.ResultRecorder;
-import dev.lockstep.gossip.SpreadTimes;
 import com.google.common.base.Strings;
+import dev.lockstep.gossip.SpreadTimes;
+import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.protocol.Metric;
+import dev.lockstep.scenario.ResultRecorder;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A percentile or the mean of the time until an item reaches a node.
@@ -43,7 +43,8 @@ record DeliveryStatistic(double percent) implements ResultRecorder.Source {
         String digits = Strings.padStart(parts.group(1), 2, '0') + Strings.nullToEmpty(parts.group(2));
         return Optional.of(Metric.seconds(
                         "deliveryP" + digits + "Seconds",
-                        "Percentile " + percent + " of the time until an item reaches a node, including the nodes that it misses.")
+                        "Percentile " + percent
+                                + " of the time until an item reaches a node, including the nodes that it misses.")
                 .alsoNamed(alias)
                 .lowerIsBetter()
                 .absentWhen("no item had another node to reach")

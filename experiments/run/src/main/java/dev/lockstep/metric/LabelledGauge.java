@@ -1,18 +1,18 @@
 package dev.lockstep.metric;
 
-import java.util.Arrays;
-import java.util.function.Consumer;
-import java.util.HashMap;
-import java.util.stream.IntStream;
+import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Multiset;
+import dev.lockstep.measure.UsageGauge;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Set;
-import dev.lockstep.measure.UsageGauge;
-import com.google.common.collect.HashMultiset;
-import com.google.common.collect.Multiset;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Turns the readings of replicas into those of rows with labels. A row has the utilization of its busiest replica while that had its
@@ -77,7 +77,8 @@ final class LabelledGauge implements UsageGauge {
         }
         cutNanos += nanos;
         List<Stint> stints = IntStream.range(0, replicas)
-                .mapToObj(replica -> new Stint(replica, rows.computeIfAbsent(keys.of(replica, ""), first -> rows.size())))
+                .mapToObj(
+                        replica -> new Stint(replica, rows.computeIfAbsent(keys.of(replica, ""), first -> rows.size())))
                 .toList();
         List<Totals> targets = isInWindow ? List.of(current, inWindow) : List.of(current);
         targets.forEach(totals -> stints.forEach(stint -> totals.nanos.merge(stint, nanos, Long::sum)));

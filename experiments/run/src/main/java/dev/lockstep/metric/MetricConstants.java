@@ -1,6 +1,5 @@
 package dev.lockstep.metric;
 
-import java.util.stream.Collectors;
 import dev.lockstep.check.FailedCode;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.UserClasses;
@@ -15,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Loads the metrics that options and files name by a static field, such as {@code com.acme.Slo.FAST}. */
@@ -80,22 +80,24 @@ public final class MetricConstants {
     public static <T> T load(String subject, String constant, Class<T> type) {
         String named = subject + "=" + constant;
         int dot = constant.lastIndexOf('.');
-        List<Field> fields = Stream.of(owner(named, constant.substring(0, Math.max(0, dot))).getDeclaredFields())
+        List<Field> fields = Stream.of(
+                        owner(named, constant.substring(0, Math.max(0, dot))).getDeclaredFields())
                 .filter(field -> field.getType() == type && Modifier.isStatic(field.getModifiers()))
                 .toList();
         String others = fields.stream().map(Field::getName).sorted().collect(Collectors.joining(", "));
         Field field = fields.stream()
                 .filter(candidate -> candidate.getName().equals(constant.substring(dot + 1)))
                 .findFirst()
-                .orElseThrow(() -> new InvalidInputException(named + " must be a static field of type " + type.getSimpleName()
-                        + "; its class has " + (fields.isEmpty() ? "none" : others)));
+                .orElseThrow(() -> new InvalidInputException(named + " must be a static field of type "
+                        + type.getSimpleName() + "; its class has " + (fields.isEmpty() ? "none" : others)));
         try {
             field.setAccessible(true);
             return Optional.ofNullable(type.cast(field.get(null)))
                     .orElseThrow(() -> new InvalidInputException(named + " must not be null"));
         } catch (IllegalAccessException | ExceptionInInitializerError e) {
             throw new InvalidInputException(
-                    named + " cannot be created: its class threw " + FailedCode.describe(Objects.requireNonNullElse(e.getCause(), e)),
+                    named + " cannot be created: its class threw "
+                            + FailedCode.describe(Objects.requireNonNullElse(e.getCause(), e)),
                     e);
         }
     }
@@ -107,7 +109,8 @@ public final class MetricConstants {
             int dot = name.lastIndexOf('.');
             if (dot < 0) {
                 throw new InvalidInputException(
-                        named + " must be a constant of a class on the class path; add its jar or directory with --with",
+                        named
+                                + " must be a constant of a class on the class path; add its jar or directory with --with",
                         e);
             }
             // the class may be nested

@@ -1,9 +1,9 @@
 package dev.lockstep.metric;
 
-import dev.lockstep.measure.CostListener;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.Suggestions;
+import dev.lockstep.measure.CostListener;
 import dev.lockstep.measure.LatencyPercentile;
 import dev.lockstep.measure.NodeFailureMeasure;
 import dev.lockstep.node.Internal;
@@ -312,7 +312,9 @@ public final class MetricRegistry {
     private MetricRegistry withUnknown(Collection<String> names, Function<String, Metric> description) {
         return with(names.stream()
                 .filter(name -> !byName.containsKey(name))
-                .map(name -> ResourceMetrics.find(name).or(() -> ProtocolCost.named(name)).orElseGet(() -> description.apply(name)))
+                .map(name -> ResourceMetrics.find(name)
+                        .or(() -> ProtocolCost.named(name))
+                        .orElseGet(() -> description.apply(name)))
                 .toList());
     }
 

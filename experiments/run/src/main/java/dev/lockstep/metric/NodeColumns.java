@@ -1,17 +1,17 @@
 package dev.lockstep.metric;
 
-import java.util.ArrayList;
 import dev.lockstep.measure.CostListener;
-import java.util.stream.IntStream;
-import java.util.List;
-import dev.lockstep.protocol.Metric;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.measure.RunRecorder;
+import dev.lockstep.measure.UsageGauge;
+import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.protocol.Metric;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import dev.lockstep.measure.UsageGauge;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** The metrics of a {@link MetricRecorder} that describe replicas instead of single events: utilization, costs and delivery times. */
 final class NodeColumns {
@@ -32,8 +32,10 @@ final class NodeColumns {
         this.keys = keys;
         this.window = new SignalWindow(run);
         boolean needsHeap = metrics.stream().anyMatch(metric -> ProtocolCost.HEAP.equals(metric.recipe()));
-        this.costs = metrics.stream().anyMatch(NodeColumns::isCost) ? new CostColumns(split, run, keys, needsHeap) : null;
-        this.deliveries = metrics.stream().anyMatch(NodeColumns::isDelivery) ? new DeliveryColumns(split, run, keys) : null;
+        this.costs =
+                metrics.stream().anyMatch(NodeColumns::isCost) ? new CostColumns(split, run, keys, needsHeap) : null;
+        this.deliveries =
+                metrics.stream().anyMatch(NodeColumns::isDelivery) ? new DeliveryColumns(split, run, keys) : null;
     }
 
     static boolean computes(Metric metric) {
@@ -63,7 +65,10 @@ final class NodeColumns {
     }
 
     long nextSampleNanos() {
-        return usage.values().stream().mapToLong(UsageColumn::nextSampleNanos).min().orElse(Long.MAX_VALUE);
+        return usage.values().stream()
+                .mapToLong(UsageColumn::nextSampleNanos)
+                .min()
+                .orElse(Long.MAX_VALUE);
     }
 
     void sample(long nowNanos) {

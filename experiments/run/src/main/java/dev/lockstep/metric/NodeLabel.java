@@ -1,10 +1,10 @@
 package dev.lockstep.metric;
 
-import dev.lockstep.protocol.Cluster;
-import java.util.function.Function;
-import dev.lockstep.node.Internal;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.node.Internal;
+import dev.lockstep.protocol.Cluster;
 import java.util.Objects;
+import java.util.function.Function;
 
 /**
  * A name for each node, by which a table is split, such as its role or a class of your own:

@@ -1,11 +1,11 @@
 package dev.lockstep.metric;
 
 import dev.lockstep.node.Internal;
-import java.util.List;
-import dev.lockstep.protocol.Metric;
-import java.util.Optional;
 import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.protocol.Metric;
 import dev.lockstep.scenario.ResultRecorder;
+import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The metrics of what a protocol's own code costs the JVM in a simulation. A run measures them only on request. */
@@ -40,7 +40,11 @@ public enum ProtocolCost implements ResultRecorder.Source {
     }
 
     public Metric metric() {
-        return description.lowerIsBetter().acrossGroups(Metric.Aggregation.MEAN).revised(1).computedBy(this);
+        return description
+                .lowerIsBetter()
+                .acrossGroups(Metric.Aggregation.MEAN)
+                .revised(1)
+                .computedBy(this);
     }
 
     public static List<Metric> metrics() {

@@ -1,10 +1,10 @@
 package dev.lockstep.metric;
 
-import java.util.Comparator;
-import dev.lockstep.node.Internal;
-import java.util.List;
-import dev.lockstep.data.NameOrder;
 import com.google.common.collect.Ordering;
+import dev.lockstep.data.NameOrder;
+import dev.lockstep.node.Internal;
+import java.util.Comparator;
+import java.util.List;
 
 /**
  * The part of a run that a row describes.

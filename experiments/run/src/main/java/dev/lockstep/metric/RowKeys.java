@@ -1,25 +1,25 @@
 package dev.lockstep.metric;
 
-import dev.lockstep.protocol.Cluster;
-import java.util.stream.Collectors;
-import java.util.HashMap;
-import java.util.function.IntConsumer;
-import java.util.stream.IntStream;
-import dev.lockstep.node.Internal;
-import dev.lockstep.data.InvalidInputException;
-import java.util.List;
-import java.util.Map;
-import dev.lockstep.measure.NodeRoles;
-import dev.lockstep.node.ProtocolEvent;
-import dev.lockstep.protocol.Roles;
-import dev.lockstep.measure.RunRecorder;
-import dev.lockstep.scenario.Scenario;
-import java.util.Set;
-import java.util.function.Supplier;
 import com.google.common.base.Suppliers;
-import dev.lockstep.network.Topology;
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.SetMultimap;
+import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.measure.NodeRoles;
+import dev.lockstep.measure.RunRecorder;
+import dev.lockstep.network.Topology;
+import dev.lockstep.node.Internal;
+import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.Roles;
+import dev.lockstep.scenario.Scenario;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.IntConsumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Gives the nodes of one run their current {@link RowKey}s. */
 @Internal
@@ -40,7 +40,11 @@ public final class RowKeys {
 
     /** Creates keys for {@link #inRole} only. */
     public RowKeys(Split split, Scenario scenario) {
-        this(split, scenario.cluster(), scenario.network().topology(), () -> new NodeRoles(Roles.NONE, scenario.cluster()));
+        this(
+                split,
+                scenario.cluster(),
+                scenario.network().topology(),
+                () -> new NodeRoles(Roles.NONE, scenario.cluster()));
     }
 
     private RowKeys(Split split, Cluster cluster, Topology topology, Supplier<NodeRoles> roles) {
@@ -69,7 +73,9 @@ public final class RowKeys {
         }
         List<String> labels = split.labels().isEmpty()
                 ? List.of()
-                : labelsByNode.computeIfAbsent(node, first -> labelsOf(node, node < 0 ? "" : roles.get().of(node)));
+                : labelsByNode.computeIfAbsent(
+                        node,
+                        first -> labelsOf(node, node < 0 ? "" : roles.get().of(node)));
         return new RowKey(labels, split.isByNode() ? node : -1, split.isByKind() ? kind : "");
     }
 
@@ -86,9 +92,12 @@ public final class RowKeys {
     }
 
     private List<String> labelsOf(int node, String role) {
-        String region = node >= 0 && topology instanceof Topology.Regions regions ? regions.regionOf(node, cluster) : "";
+        String region =
+                node >= 0 && topology instanceof Topology.Regions regions ? regions.regionOf(node, cluster) : "";
         NodeLabel.Subject subject = new NodeLabel.Subject(node, role, region, cluster);
-        return split.labels().stream().map(label -> counted(label, label.valueOf(subject))).toList();
+        return split.labels().stream()
+                .map(label -> counted(label, label.valueOf(subject)))
+                .toList();
     }
 
     private String counted(NodeLabel label, String value) {

@@ -1,15 +1,15 @@
 package dev.lockstep.metric;
 
-import java.util.Collection;
-import java.util.List;
-import java.util.stream.Stream;
-import dev.lockstep.network.Topology;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.NumberFormats;
+import dev.lockstep.network.Topology;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.Scenario;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * How a recording divides a run into rows.
@@ -19,7 +19,13 @@ import java.time.Duration;
  */
 @Internal
 public record Split(
-        boolean isTimed, long fromNanos, long untilNanos, long stepNanos, boolean isByNode, boolean isByKind, List<NodeLabel> labels) {
+        boolean isTimed,
+        long fromNanos,
+        long untilNanos,
+        long stepNanos,
+        boolean isByNode,
+        boolean isByKind,
+        List<NodeLabel> labels) {
     /** One row for the run. */
     public static final Split NONE = new Split(false, 0, Long.MAX_VALUE, Long.MAX_VALUE, false, false, List.of());
 
@@ -27,7 +33,18 @@ public record Split(
 
     /** The columns that any table may have. */
     private static final List<String> RESERVED = List.of(
-            "seed", "node", "kind", "request", "delivery", "seconds", "fromSeconds", "untilSeconds", "quantile", "verdict", "caveat", "notes");
+            "seed",
+            "node",
+            "kind",
+            "request",
+            "delivery",
+            "seconds",
+            "fromSeconds",
+            "untilSeconds",
+            "quantile",
+            "verdict",
+            "caveat",
+            "notes");
 
     public Split every(Duration interval) {
         if (interval.isNegative() || interval.isZero()) {
@@ -68,7 +85,14 @@ public record Split(
 
     /** Returns a copy that is also split by the nodes, kinds and labels of another. */
     public Split andPartsOf(Split other) {
-        Split all = new Split(isTimed, fromNanos, untilNanos, stepNanos, isByNode || other.isByNode, isByKind || other.isByKind, labels);
+        Split all = new Split(
+                isTimed,
+                fromNanos,
+                untilNanos,
+                stepNanos,
+                isByNode || other.isByNode,
+                isByKind || other.isByKind,
+                labels);
         for (NodeLabel label : other.labels) {
             all = all.by(label);
         }
@@ -93,7 +117,8 @@ public record Split(
     }
 
     private static InvalidInputException taken(String label) {
-        return new InvalidInputException("label=" + label + " must have another name: a column of the table has this one");
+        return new InvalidInputException(
+                "label=" + label + " must have another name: a column of the table has this one");
     }
 
     /** Rejects a split by region if no scenario has regions. */

@@ -1,16 +1,15 @@
 package dev.lockstep.metric;
 
-import java.util.stream.DoubleStream;
-import java.util.Optional;
 import dev.lockstep.measure.RunRecorder;
-import java.util.Set;
 import dev.lockstep.measure.UsageGauge;
 import dev.lockstep.measure.UsageGauge.Resource;
 import dev.lockstep.protocol.Metric;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.DoubleStream;
 import org.jspecify.annotations.Nullable;
 
 /** A metric of a table that is read from the counters of a simulation at the end of each period. */
@@ -36,11 +35,13 @@ final class UsageColumn {
         isBytes = resource == Resource.DISK_BYTES;
         untilNanos = Math.min(split.untilNanos(), run.endNanos());
         UsageGauge ofRun = split.isTimed() ? null : gauges.ofRun(resource).orElse(null);
-        UsageGauge ofPeriods =
-                split.isTimed() || !split.labels().isEmpty() ? gauges.ofPeriods(resource).orElse(null) : null;
+        UsageGauge ofPeriods = split.isTimed() || !split.labels().isEmpty()
+                ? gauges.ofPeriods(resource).orElse(null)
+                : null;
         labelled = split.labels().isEmpty() || ofPeriods == null
                 ? null
-                : new LabelledGauge(ofPeriods, ofRun, isBytes, keys, run.cluster().replicas());
+                : new LabelledGauge(
+                        ofPeriods, ofRun, isBytes, keys, run.cluster().replicas());
         gauge = labelled != null ? labelled : split.isTimed() ? ofPeriods : ofRun;
     }
 
@@ -109,7 +110,10 @@ final class UsageColumn {
             labelled().ifPresent(rows -> rows.cut(endNanos));
             double[] rest = selected(gauge.read());
             for (int index = 0; index < last.length; index++) {
-                rest[index] = DoubleStream.of(last[index], rest[index]).filter(Double::isFinite).reduce(Double::sum).orElse(Double.NaN);
+                rest[index] = DoubleStream.of(last[index], rest[index])
+                        .filter(Double::isFinite)
+                        .reduce(Double::sum)
+                        .orElse(Double.NaN);
             }
             periods.set(periods.size() - 1, rest);
         }

@@ -1,8 +1,8 @@
 package dev.lockstep.scenario;
 
 import dev.lockstep.node.Internal;
-import org.jspecify.annotations.Nullable;
 import dev.lockstep.realtime.ThreadUse;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a replica on real threads used during the measurement while it had one role.
@@ -11,4 +11,10 @@ import dev.lockstep.realtime.ThreadUse;
  * @param heapBytes what it retained at the end; null unless it then had this role, and its heap was measured
  */
 @Internal
-public record RoleUse(int node, String role, double seconds, double operations, ThreadUse use, @Nullable Long heapBytes) {}
+public record RoleUse(
+        int node,
+        String role,
+        double seconds,
+        double operations,
+        ThreadUse use,
+        @Nullable Long heapBytes) {}

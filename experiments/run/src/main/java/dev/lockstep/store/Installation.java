@@ -3,7 +3,6 @@ package dev.lockstep.store;
 import dev.lockstep.execution.ChildJvm;
 import dev.lockstep.node.Internal;
 import java.io.File;
-import java.net.URISyntaxException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -78,7 +77,9 @@ public record Installation(Path library, Optional<Path> commandLine, List<Path> 
     public static Path locationOf(Class<?> type) {
         CodeSource source = type.getProtectionDomain().getCodeSource();
         URL url = source == null ? null : source.getLocation();
-        return url != null && url.getProtocol().equals("file") ? ChildJvm.path(url) : Path.of("").toAbsolutePath();
+        return url != null && url.getProtocol().equals("file")
+                ? ChildJvm.path(url)
+                : Path.of("").toAbsolutePath();
     }
 
     /** Returns the jars and class directories of a class loader. */

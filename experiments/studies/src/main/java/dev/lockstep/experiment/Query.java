@@ -1,12 +1,12 @@
 package dev.lockstep.experiment;
 
-import dev.lockstep.metric.NodeLabel;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InputFiles;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.execution.OrderedExecutor;
 import dev.lockstep.measure.RunRecorder;
 import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.metric.NodeLabel;
 import dev.lockstep.metric.Split;
 import dev.lockstep.metric.YieldingMetrics;
 import dev.lockstep.node.ProtocolEvent;

@@ -1,12 +1,10 @@
 package dev.lockstep.experiment;
 
-import java.util.function.Function;
-import dev.lockstep.metric.NodeLabel;
-import dev.lockstep.study.real.ReplicaResources;
-import dev.lockstep.metric.Split;
 import com.google.common.collect.Lists;
 import dev.lockstep.metric.HeapProbing;
 import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.metric.NodeLabel;
+import dev.lockstep.metric.Split;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.results.Outcome;
 import dev.lockstep.runner.JavaEntryPoint;
@@ -19,6 +17,7 @@ import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.real.ResourceValues;
 import dev.lockstep.study.real.RealOutcome;
+import dev.lockstep.study.real.ReplicaResources;
 import dev.lockstep.sweep.ArmGrid;
 import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.RealCell;
@@ -27,6 +26,7 @@ import dev.lockstep.threshold.Thresholds;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**

@@ -1,28 +1,28 @@
 package dev.lockstep.scenario.engine;
 
-import java.util.ArrayList;
-import java.io.BufferedReader;
-import dev.lockstep.execution.ChildJvm;
-import java.util.concurrent.ConcurrentLinkedDeque;
-import dev.lockstep.measure.CostListener;
-import java.util.Deque;
-import java.time.Duration;
-import java.nio.file.Files;
-import java.io.IOException;
-import dev.lockstep.data.InvalidInputException;
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
-import java.util.concurrent.locks.LockSupport;
+import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
-import java.lang.management.ManagementFactory;
-import org.jspecify.annotations.Nullable;
-import java.nio.file.Path;
-import java.util.regex.Pattern;
+import dev.lockstep.execution.ChildJvm;
+import dev.lockstep.measure.CostListener;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
-import java.nio.charset.StandardCharsets;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.lang.ref.WeakReference;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A second JVM, which measures what the replicas of a run allocate and retain. In the caller's JVM, escape analysis would remove more
@@ -67,23 +67,29 @@ final class CostJvm {
     record Request(JsonNode scenario, long seed, List<Long> heapTimesNanos, String file) {}
 
     /** The end of the measured run, or why the scenario was rejected. */
-    record Reply(long endNanos, String fingerprint, @Nullable String rejection) {}
+    record Reply(
+            long endNanos, String fingerprint, @Nullable String rejection) {}
 
     private final Process process;
 
     /** With {@code --watch}, a new loader has newer classes than this JVM. */
-    private final WeakReference<ClassLoader> loader = new WeakReference<>(Thread.currentThread().getContextClassLoader());
+    private final WeakReference<ClassLoader> loader =
+            new WeakReference<>(Thread.currentThread().getContextClassLoader());
 
     private long idleSinceNanos;
 
     private CostJvm() throws IOException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        ManagementFactory.getRuntimeMXBean().getInputArguments().stream().filter(INHERITED.asMatchPredicate()).forEach(command::add);
+        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                .filter(INHERITED.asMatchPredicate())
+                .forEach(command::add);
         command.addAll(OPTIONS);
         command.add("-Xmx" + (Math.min(Runtime.getRuntime().maxMemory(), MAX_HEAP_BYTES) >> 20) + "m");
         command.addAll(List.of("-cp", ChildJvm.classPath(), MeteredRun.class.getName()));
-        process = ChildJvm.withoutOptionVariables(command).redirectErrorStream(true).start();
+        process = ChildJvm.withoutOptionVariables(command)
+                .redirectErrorStream(true)
+                .start();
     }
 
     /**
@@ -96,7 +102,9 @@ final class CostJvm {
             throw new InvalidInputException(SUBJECT + " cannot be measured for protocol=" + scenario.protocol()
                     + ", whose nodes have threads of their own; measure a whole server with 'lockstep real'");
         }
-        List<Long> heapTimes = listeners.stream().flatMap(listener -> listener.heapTimesNanos().stream()).toList();
+        List<Long> heapTimes = listeners.stream()
+                .flatMap(listener -> listener.heapTimesNanos().stream())
+                .toList();
         try {
             Path file = Files.createTempFile("lockstep-costs", ".bin");
             try {
@@ -115,7 +123,11 @@ final class CostJvm {
         CostJvm jvm = idleOrNew();
         Reply reply;
         try {
-            jvm.process.outputWriter(StandardCharsets.UTF_8).append(LockstepMapper.json().write(request)).append('\n').flush();
+            jvm.process
+                    .outputWriter(StandardCharsets.UTF_8)
+                    .append(LockstepMapper.json().write(request))
+                    .append('\n')
+                    .flush();
             reply = jvm.awaitReply(progress);
         } catch (IOException | RuntimeException e) {
             jvm.process.destroyForcibly();
@@ -163,7 +175,8 @@ final class CostJvm {
     }
 
     private static InvalidInputException failed(String reason) {
-        return new InvalidInputException(SUBJECT + " are measured in a second HotSpot JVM, which needs the scenario as data, and its"
-                + " classes in a jar or directory. That failed: " + reason);
+        return new InvalidInputException(
+                SUBJECT + " are measured in a second HotSpot JVM, which needs the scenario as data, and its"
+                        + " classes in a jar or directory. That failed: " + reason);
     }
 }

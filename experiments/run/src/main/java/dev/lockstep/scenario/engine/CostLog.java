@@ -1,27 +1,27 @@
 package dev.lockstep.scenario.engine;
 
-import java.util.ArrayList;
-import dev.lockstep.measure.CostListener;
-import java.nio.file.Files;
-import java.util.HashMap;
-import java.io.IOException;
-import dev.lockstep.data.InvalidInputException;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.io.UncheckedIOException;
 import com.google.common.io.Closeables;
+import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.measure.CostListener;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.zip.Deflater;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
+import org.jspecify.annotations.Nullable;
 
 /** The costs of one run in a temporary file, which the {@link CostJvm} writes, and which the same run then replays to its recorders. */
 final class CostLog implements AutoCloseable {
@@ -77,9 +77,10 @@ final class CostLog implements AutoCloseable {
     /** Rejects another run than the measured one. One that was stopped earlier, or failed an audit, has a prefix of its events. */
     void requireRun(long endNanos, String fingerprint) {
         if (endNanos >= run.endNanos() && !fingerprint.equals(run.fingerprint())) {
-            throw new InvalidInputException(CostJvm.SUBJECT + " are measured in a second JVM, where the run has the fingerprint "
-                    + run.fingerprint() + " instead of " + fingerprint
-                    + ": it must be deterministic, and depend only on its scenario and seed");
+            throw new InvalidInputException(
+                    CostJvm.SUBJECT + " are measured in a second JVM, where the run has the fingerprint "
+                            + run.fingerprint() + " instead of " + fingerprint
+                            + ": it must be deterministic, and depend only on its scenario and seed");
         }
     }
 
@@ -98,7 +99,8 @@ final class CostLog implements AutoCloseable {
         private @Nullable IOException failure;
 
         Writer(Path file) throws IOException {
-            out = new DataOutputStream(new BufferedOutputStream(new DeflaterOutputStream(Files.newOutputStream(file), deflater)));
+            out = new DataOutputStream(
+                    new BufferedOutputStream(new DeflaterOutputStream(Files.newOutputStream(file), deflater)));
         }
 
         @Override
@@ -133,7 +135,8 @@ final class CostLog implements AutoCloseable {
 
         @Override
         public void close() throws IOException {
-            try (deflater; out) {
+            try (deflater;
+                    out) {
                 if (failure != null) {
                     throw failure;
                 }

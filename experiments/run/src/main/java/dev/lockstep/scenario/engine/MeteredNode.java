@@ -1,11 +1,11 @@
 package dev.lockstep.scenario.engine;
 
-import dev.lockstep.node.CpuWork;
+import com.sun.management.ThreadMXBean;
 import dev.lockstep.byzantine.ForwardingContext;
+import dev.lockstep.node.CpuWork;
 import dev.lockstep.node.ForwardingHostServices;
 import dev.lockstep.node.ForwardingStorage;
 import dev.lockstep.node.HostServices;
-import java.lang.management.ManagementFactory;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
@@ -15,7 +15,7 @@ import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.node.Purpose;
 import dev.lockstep.node.Storage;
 import dev.lockstep.node.Timer;
-import com.sun.management.ThreadMXBean;
+import java.lang.management.ManagementFactory;
 
 /**
  * Counts what the callbacks of a replica allocate. The count stops during each call of the host that may allocate. Those calls are
@@ -89,75 +89,75 @@ final class MeteredNode extends ForwardingContext implements NodeWrapper {
         sink.allocated(id(), timer.name(), bytes);
     }
 
-        @Override
-        public void send(int to, Message message) {
-            pause();
-            try {
-                super.send(to, message);
-            } finally {
-                resume();
-            }
+    @Override
+    public void send(int to, Message message) {
+        pause();
+        try {
+            super.send(to, message);
+        } finally {
+            resume();
         }
+    }
 
-        @Override
-        public void setTimer(Timer timer, long delayNanos) {
-            pause();
-            try {
-                super.setTimer(timer, delayNanos);
-            } finally {
-                resume();
-            }
+    @Override
+    public void setTimer(Timer timer, long delayNanos) {
+        pause();
+        try {
+            super.setTimer(timer, delayNanos);
+        } finally {
+            resume();
         }
+    }
 
-        @Override
-        public void cancelTimer(Timer timer) {
-            pause();
-            try {
-                super.cancelTimer(timer);
-            } finally {
-                resume();
-            }
+    @Override
+    public void cancelTimer(Timer timer) {
+        pause();
+        try {
+            super.cancelTimer(timer);
+        } finally {
+            resume();
         }
+    }
 
-        @Override
-        public long draw(Purpose purpose) {
-            pause();
-            try {
-                return super.draw(purpose);
-            } finally {
-                resume();
-            }
+    @Override
+    public long draw(Purpose purpose) {
+        pause();
+        try {
+            return super.draw(purpose);
+        } finally {
+            resume();
         }
+    }
 
-        @Override
-        public void charge(CpuWork work, int times) {
-            pause();
-            try {
-                super.charge(work, times);
-            } finally {
-                resume();
-            }
+    @Override
+    public void charge(CpuWork work, int times) {
+        pause();
+        try {
+            super.charge(work, times);
+        } finally {
+            resume();
         }
+    }
 
-        @Override
-        public void emit(ProtocolEvent event) {
-            pause();
-            try {
-                super.emit(event);
-            } finally {
-                resume();
-            }
+    @Override
+    public void emit(ProtocolEvent event) {
+        pause();
+        try {
+            super.emit(event);
+        } finally {
+            resume();
         }
+    }
 
-        @Override
-        public void sometimes(boolean condition, String name) {
-            pause();
-            try {
-                super.sometimes(condition, name);
-            } finally {
-                resume();
-            }
+    @Override
+    public void sometimes(boolean condition, String name) {
+        pause();
+        try {
+            super.sometimes(condition, name);
+        } finally {
+            resume();
         }
+    }
 
     @Override
     public Storage storage() {
@@ -256,6 +256,5 @@ final class MeteredNode extends ForwardingContext implements NodeWrapper {
                 resume();
             }
         }
-
     }
 }

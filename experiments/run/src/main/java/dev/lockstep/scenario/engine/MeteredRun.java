@@ -1,36 +1,36 @@
 package dev.lockstep.scenario.engine;
 
-import java.util.concurrent.BlockingQueue;
-import java.io.BufferedReader;
-import dev.lockstep.measure.CostListener;
-import java.time.Duration;
-import dev.lockstep.memory.FieldSize;
-import java.io.IOException;
-import java.io.InputStreamReader;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.List;
 import dev.lockstep.data.LockstepMapper;
-import dev.lockstep.node.Message;
-import java.util.NavigableSet;
-import dev.lockstep.node.Node;
-import dev.lockstep.node.NodeFactory;
-import dev.lockstep.memory.NodeSizes;
-import java.util.Optional;
-import java.io.OutputStream;
-import java.nio.file.Path;
-import dev.lockstep.scenario.Plan;
-import java.io.PrintStream;
-import dev.lockstep.scenario.ProgressListener;
-import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.kernel.Simulation;
+import dev.lockstep.measure.CostListener;
 import dev.lockstep.measure.RecordedRequest;
 import dev.lockstep.measure.RunRecorder;
+import dev.lockstep.memory.FieldSize;
+import dev.lockstep.memory.NodeSizes;
+import dev.lockstep.node.Message;
+import dev.lockstep.node.Node;
+import dev.lockstep.node.NodeFactory;
+import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.scenario.Plan;
+import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
-import dev.lockstep.kernel.Simulation;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.OutputStream;
+import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.util.concurrent.TimeUnit;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.TreeSet;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 
 /** The main class of a {@link CostJvm}. It reads a request from each line of its input, and prints a line for each reply. */
 final class MeteredRun implements RunRecorder {
@@ -58,7 +58,9 @@ final class MeteredRun implements RunRecorder {
         System.setOut(new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
         BlockingQueue<String> requests = new LinkedBlockingQueue<>();
         Thread.ofPlatform().daemon().start(() -> readUntilClosed(requests));
-        for (String line = requests.take(); line != null; line = requests.poll(CostJvm.IDLE.toSeconds(), TimeUnit.SECONDS)) {
+        for (String line = requests.take();
+                line != null;
+                line = requests.poll(CostJvm.IDLE.toSeconds(), TimeUnit.SECONDS)) {
             CostJvm.Reply reply = replyTo(LockstepMapper.json().read(line, CostJvm.Request.class));
             replies.println(CostJvm.REPLY + LockstepMapper.json().write(reply));
         }
@@ -68,7 +70,9 @@ final class MeteredRun implements RunRecorder {
     /** The input closes when the other JVM ends, however that happens. */
     private static void readUntilClosed(BlockingQueue<String> requests) {
         try {
-            new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).lines().forEach(requests::add);
+            new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))
+                    .lines()
+                    .forEach(requests::add);
         } finally {
             Runtime.getRuntime().halt(0);
         }
@@ -85,7 +89,8 @@ final class MeteredRun implements RunRecorder {
         }
     }
 
-    private static CostJvm.Reply execute(Scenario scenario, CostJvm.Request request, List<Long> heapTimesNanos) throws IOException {
+    private static CostJvm.Reply execute(Scenario scenario, CostJvm.Request request, List<Long> heapTimesNanos)
+            throws IOException {
         try (CostLog.Writer log = new CostLog.Writer(Path.of(request.file()))) {
             MeteredRun metered = new MeteredRun(scenario.resolve(request.seed()), heapTimesNanos, log);
             metered.run.omitCalmPhase();

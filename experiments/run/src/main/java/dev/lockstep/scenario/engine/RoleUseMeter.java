@@ -1,22 +1,22 @@
 package dev.lockstep.scenario.engine;
 
-import java.util.Arrays;
-import dev.lockstep.protocol.ClientEvent;
-import java.time.Duration;
-import java.util.function.IntFunction;
-import java.util.List;
-import java.util.Map;
-import dev.lockstep.measure.NodeRoles;
-import org.jspecify.annotations.Nullable;
-import dev.lockstep.host.Observer;
-import dev.lockstep.node.ProtocolEvent;
-import dev.lockstep.scenario.RealResult;
-import dev.lockstep.realtime.ResourceUse;
-import dev.lockstep.scenario.RoleUse;
-import java.util.stream.Stream;
-import dev.lockstep.realtime.ThreadUse;
 import com.google.common.collect.Table;
 import com.google.common.collect.TreeBasedTable;
+import dev.lockstep.host.Observer;
+import dev.lockstep.measure.NodeRoles;
+import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.protocol.ClientEvent;
+import dev.lockstep.realtime.ResourceUse;
+import dev.lockstep.realtime.ThreadUse;
+import dev.lockstep.scenario.RealResult;
+import dev.lockstep.scenario.RoleUse;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the counters of a replica's thread whenever its role changes, so that each role gets what was used in its time. */
 final class RoleUseMeter implements Observer {
@@ -54,7 +54,9 @@ final class RoleUseMeter implements Observer {
 
     @Override
     public List<Class<? extends ProtocolEvent>> interests() {
-        return Stream.concat(roles.interests().stream(), Stream.of(ClientEvent.Succeeded.class)).distinct().toList();
+        return Stream.concat(roles.interests().stream(), Stream.of(ClientEvent.Succeeded.class))
+                .distinct()
+                .toList();
     }
 
     @Override

@@ -1,19 +1,19 @@
 package dev.lockstep.study.query;
 
-import java.util.ArrayList;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import dev.lockstep.node.ProtocolEvent;
+import com.google.common.collect.Interner;
+import com.google.common.collect.Interners;
 import dev.lockstep.measure.ReachGauge;
 import dev.lockstep.measure.RecordedRequest;
+import dev.lockstep.measure.RecordedRequest.Ending;
 import dev.lockstep.metric.RowKey;
 import dev.lockstep.metric.RowKeys;
 import dev.lockstep.metric.Split;
+import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.SpreadMeasure;
-import com.google.common.collect.Interner;
-import com.google.common.collect.Interners;
-import dev.lockstep.measure.RecordedRequest.Ending;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Records each pair of an item and another node of one run for {@link RequestRows}. A node that never got the item ranks slowest.
@@ -62,7 +62,8 @@ final class DeliveryRecorder extends WaitRecorder {
         var _ = gauge.endPairs(endNanos);
         lacksWindow = !split.isTimed() && !pairs.isEmpty() && pairs.stream().noneMatch(one -> one.pair.isInWindow());
         pairs.removeIf(one -> !(split.isTimed() || lacksWindow || one.pair.isInWindow()));
-        long firstNanos = pairs.stream().mapToLong(one -> one.pair.startNanos()).min().orElse(0);
+        long firstNanos =
+                pairs.stream().mapToLong(one -> one.pair.startNanos()).min().orElse(0);
         long lastNanos = endNanos - Math.min(slowestNanos, (endNanos - firstNanos) / 2);
         long id = 0;
         for (Ended one : pairs) {
@@ -72,7 +73,9 @@ final class DeliveryRecorder extends WaitRecorder {
             } else {
                 Ending ending = pair.isDelivered() ? Ending.SUCCEEDED : Ending.OVERDUE;
                 long untilNanos = pair.startNanos() + pair.ageNanos();
-                waits.add(new RecordedRequest(id++, pair.node(), "", "", pair.startNanos(), untilNanos, ending, true), one.key);
+                waits.add(
+                        new RecordedRequest(id++, pair.node(), "", "", pair.startNanos(), untilNanos, ending, true),
+                        one.key);
             }
         }
         pairs = List.of();

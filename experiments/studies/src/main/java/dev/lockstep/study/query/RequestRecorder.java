@@ -1,27 +1,22 @@
 package dev.lockstep.study.query;
 
+import com.google.common.collect.Interner;
+import com.google.common.collect.Interners;
+import dev.lockstep.measure.RecordedRequest;
+import dev.lockstep.measure.RecordedRequest.Ending;
+import dev.lockstep.measure.WindowBounds;
+import dev.lockstep.metric.RowKey;
+import dev.lockstep.metric.RowKeys;
+import dev.lockstep.metric.Split;
+import dev.lockstep.node.Internal;
+import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.sweep.Measured;
+import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import dev.lockstep.metric.RowKey;
-import dev.lockstep.metric.RowKeys;
-import dev.lockstep.measure.RecordedRequest;
-import dev.lockstep.measure.RecordedRequest.Ending;
-import dev.lockstep.measure.RunRecorder;
-import dev.lockstep.measure.WindowBounds;
-import dev.lockstep.metric.Split;
-import dev.lockstep.node.Internal;
-import dev.lockstep.node.Message;
-import dev.lockstep.node.ProtocolEvent;
-import dev.lockstep.sweep.Measured;
-import com.google.common.collect.Interner;
-import com.google.common.collect.Interners;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.BitSet;
-import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Records the requests of one run for {@link RequestRows}: the same ones that the built-in latency metrics count. */

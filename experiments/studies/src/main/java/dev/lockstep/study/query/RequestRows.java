@@ -1,11 +1,9 @@
 package dev.lockstep.study.query;
 
-import java.util.stream.IntStream;
-import dev.lockstep.metric.RowKey;
-import java.util.SortedMap;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.metric.RowKey;
 import dev.lockstep.metric.Split;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Metric;
@@ -31,7 +29,9 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,7 +74,8 @@ public final class RequestRows {
                         + " has no distribution of latency, because a request ends when the first node accepts its item: use "
                         + SpreadMetrics.DELIVERY_P50 + " or " + SpreadMetrics.DELIVERY_P99
                         + ", or their distribution with cdf=delivery or deliveries()");
-            } else if (this == DELIVERY && metrics.find(SpreadMetrics.DELIVERY_P50.name()).isEmpty()) {
+            } else if (this == DELIVERY
+                    && metrics.find(SpreadMetrics.DELIVERY_P50.name()).isEmpty()) {
                 throw new InvalidInputException("protocol=" + scenario.protocol()
                         + " has no delivery times, because it spreads no items: use cdf=latency or latencies()");
             }
@@ -85,7 +86,8 @@ public final class RequestRows {
     private static final int MAX_ROWS = 5_000_000;
 
     /** A run, and the keys of its rows if it has no requests, or they are only counted. */
-    private record Entry(Map<String, String> cell, RunValues.Run whole, String caveat, Requests requests, List<RowKey> emptyRows) {}
+    private record Entry(
+            Map<String, String> cell, RunValues.Run whole, String caveat, Requests requests, List<RowKey> emptyRows) {}
 
     private final Subject subject;
     private final Split split;
@@ -124,8 +126,8 @@ public final class RequestRows {
 
     static void requireRows(long rows) {
         if (rows > MAX_ROWS) {
-            throw new InvalidInputException("a table of latencies or delivery times must have at most " + NumberFormats.integer(MAX_ROWS)
-                    + " rows: choose a shorter period or fewer runs");
+            throw new InvalidInputException("a table of latencies or delivery times must have at most "
+                    + NumberFormats.integer(MAX_ROWS) + " rows: choose a shorter period or fewer runs");
         }
     }
 
@@ -150,7 +152,12 @@ public final class RequestRows {
         requireRows((long) size + rows);
         runsByFirstRow.put(
                 size,
-                new Entry(cell, wholeRuns.of(result), NoteReport.caveat(result, split.isTimed()), recorder.requests(), emptyRows));
+                new Entry(
+                        cell,
+                        wholeRuns.of(result),
+                        NoteReport.caveat(result, split.isTimed()),
+                        recorder.requests(),
+                        emptyRows));
         size += rows;
         for (RowKey key : hasRows ? List.<RowKey>of() : emptyRows) {
             countsByCell
@@ -222,7 +229,9 @@ public final class RequestRows {
     private List<String> labels(List<String> names, Map<String, String> cell, RowKey key, String seed, String request) {
         List<String> first = ListView.of(
                 names.size() + key.labels().size(),
-                column -> column < names.size() ? cell.getOrDefault(names.get(column), "") : key.labels().get(column - names.size()));
+                column -> column < names.size()
+                        ? cell.getOrDefault(names.get(column), "")
+                        : key.labels().get(column - names.size()));
         return labels(first, seed, request, key.node() < 0 ? "" : String.valueOf(key.node()), key.kind());
     }
 

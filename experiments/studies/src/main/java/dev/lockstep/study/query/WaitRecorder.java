@@ -1,8 +1,8 @@
 package dev.lockstep.study.query;
 
+import dev.lockstep.measure.RunRecorder;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.Message;
-import dev.lockstep.measure.RunRecorder;
 
 /** Records the waits of one run for {@link RequestRows}: those of its requests, or of its nodes for items. */
 @Internal

@@ -1,15 +1,13 @@
 package dev.lockstep.study.real;
 
-import dev.lockstep.sweep.Estimate;
-import dev.lockstep.sweep.EstimateText;
-import dev.lockstep.metric.MetricLabel;
-import dev.lockstep.metric.NodeLabel;
-import dev.lockstep.measure.NodeRoles;
-import dev.lockstep.metric.Split;
 import com.google.common.collect.Lists;
+import dev.lockstep.measure.NodeRoles;
+import dev.lockstep.metric.MetricLabel;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.Metrics;
 import dev.lockstep.metric.MixedPeriods;
+import dev.lockstep.metric.NodeLabel;
+import dev.lockstep.metric.Split;
 import dev.lockstep.page.Fact;
 import dev.lockstep.page.Facts;
 import dev.lockstep.protocol.Metric;
@@ -27,6 +25,8 @@ import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.real.ResourceValues;
 import dev.lockstep.study.Frames;
 import dev.lockstep.sweep.Cell;
+import dev.lockstep.sweep.Estimate;
+import dev.lockstep.sweep.EstimateText;
 import dev.lockstep.sweep.RealCell;
 import dev.lockstep.sweep.RunFigures;
 import java.util.ArrayList;
@@ -104,9 +104,12 @@ final class RealTable {
 
     /** The mean hides a leader, which can cost many times as much as a follower. */
     private void addRoles(Outcome outcome) {
-        Frame roles = ReplicaResources.of(ReplicaResources.runsOf(passed), Split.NONE.by(NodeLabel.ROLE)).means();
+        Frame roles = ReplicaResources.of(ReplicaResources.runsOf(passed), Split.NONE.by(NodeLabel.ROLE))
+                .means();
         int column = roles.labelOf(NodeLabel.ROLE.name());
-        List<Frame.Row> up = roles.rows().stream().filter(row -> !row.labels().get(column).equals(NodeRoles.DOWN)).toList();
+        List<Frame.Row> up = roles.rows().stream()
+                .filter(row -> !row.labels().get(column).equals(NodeRoles.DOWN))
+                .toList();
         Frame shown = roles.with(roles.labels(), roles.metrics(), up);
         if (shown.valuesOf(NodeLabel.ROLE.name()).size() < 2) {
             return;
@@ -124,7 +127,8 @@ final class RealTable {
             MetricLabel label = MetricLabel.of(metric);
             Estimate mean = row.estimate(roles.columnOf(metric), metric);
             if (mean != null) {
-                values.add(label.text().replace(" per replica", " ") + EstimateText.of(mean.mean()) + " " + label.unit());
+                values.add(
+                        label.text().replace(" per replica", " ") + EstimateText.of(mean.mean()) + " " + label.unit());
             }
         }
         return new Fact(String.join(" ", row.labels()), values.isEmpty() ? "not measured" : String.join(", ", values));

@@ -1,29 +1,29 @@
 package dev.lockstep.study.real;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import dev.lockstep.results.Frame;
-import dev.lockstep.node.Internal;
-import java.util.List;
 import com.google.common.collect.Lists;
-import java.util.Map;
 import com.google.common.collect.Maps;
-import dev.lockstep.sweep.Measured;
-import dev.lockstep.protocol.Metric;
-import org.jspecify.annotations.Nullable;
-import dev.lockstep.sweep.RealCell;
-import dev.lockstep.scenario.RealResult;
 import dev.lockstep.metric.ResourceMetrics;
-import dev.lockstep.scenario.real.ResourceValues;
-import dev.lockstep.scenario.RoleUse;
 import dev.lockstep.metric.RowKey;
 import dev.lockstep.metric.RowKeys;
-import dev.lockstep.runlog.RunValues;
-import dev.lockstep.scenario.Scenario;
 import dev.lockstep.metric.Split;
-import java.util.stream.Stream;
+import dev.lockstep.node.Internal;
+import dev.lockstep.protocol.Metric;
 import dev.lockstep.realtime.ThreadUse;
+import dev.lockstep.results.Frame;
+import dev.lockstep.runlog.RunValues;
+import dev.lockstep.scenario.RealResult;
+import dev.lockstep.scenario.RoleUse;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.real.ResourceValues;
+import dev.lockstep.sweep.Measured;
+import dev.lockstep.sweep.RealCell;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The resources of the replicas on real threads, with a row for each cell, seed, and node or value of a label. */
 @Internal
@@ -56,21 +56,35 @@ public final class ReplicaResources {
     /** Returns CPU time and allocation per operation, or per second if none succeeded, and the heap. */
     public static Frame of(List<Run> runs, Split split) {
         split.requireApplicable(Lists.transform(runs, Run::scenario));
-        boolean hasOperations = runs.stream().anyMatch(run -> run.result.operations().succeeded() > 0);
-        List<Metric> metrics = Frame.plus(hasOperations ? PER_OPERATION : PER_SECOND, ResourceValues.HEAP_PER_REPLICA).stream()
-                .map(name -> ResourceMetrics.find(name).orElseThrow())
+        boolean hasOperations =
+                runs.stream().anyMatch(run -> run.result.operations().succeeded() > 0);
+        List<Metric> metrics =
+                Frame.plus(hasOperations ? PER_OPERATION : PER_SECOND, ResourceValues.HEAP_PER_REPLICA).stream()
+                        .map(name -> ResourceMetrics.find(name).orElseThrow())
+                        .toList();
+        List<String> parameters = runs.stream()
+                .flatMap(run -> run.parameters.keySet().stream())
+                .distinct()
                 .toList();
-        List<String> parameters = runs.stream().flatMap(run -> run.parameters.keySet().stream()).distinct().toList();
         List<Frame.Row> rows = new ArrayList<>();
         for (Run run : runs) {
             RowKeys keys = new RowKeys(split, run.scenario);
-            String verdict = RunValues.verdict(run.result.verdict(), run.result.whyInvalid().isPresent(), List.of());
+            String verdict = RunValues.verdict(
+                    run.result.verdict(), run.result.whyInvalid().isPresent(), List.of());
             run.result.roles().stream()
                     .collect(Collectors.groupingBy(
-                            use -> keys.inRole(use.node(), use.role()), () -> new TreeMap<>(RowKey.ORDER), Collectors.toList()))
+                            use -> keys.inRole(use.node(), use.role()),
+                            () -> new TreeMap<>(RowKey.ORDER),
+                            Collectors.toList()))
                     .forEach((key, uses) -> rows.add(new Frame.Row(
-                            labels(split, Lists.transform(parameters, name -> run.parameters.getOrDefault(name, "")), key, run),
-                            metrics.stream().<@Nullable Record>map(metric -> value(metric.name(), uses, run.result)).toList(),
+                            labels(
+                                    split,
+                                    Lists.transform(parameters, name -> run.parameters.getOrDefault(name, "")),
+                                    key,
+                                    run),
+                            metrics.stream()
+                                    .<@Nullable Record>map(metric -> value(metric.name(), uses, run.result))
+                                    .toList(),
                             verdict)));
         }
         List<String> columns = Frame.plus(split.columnsAfter(parameters), Frame.SEED);
@@ -92,7 +106,8 @@ public final class ReplicaResources {
         ThreadUse total = uses.stream().map(RoleUse::use).reduce(new ThreadUse(0L, 0L), ThreadUse::plus);
         double operations = uses.stream().mapToDouble(RoleUse::operations).sum();
         double seconds = uses.stream().mapToDouble(RoleUse::seconds).sum();
-        List<Long> heaps = uses.stream().flatMap(use -> Stream.ofNullable(use.heapBytes())).toList();
+        List<Long> heaps =
+                uses.stream().flatMap(use -> Stream.ofNullable(use.heapBytes())).toList();
         return switch (metric) {
             case ResourceValues.CPU_PER_REPLICA -> ratio(total.cpuNanos(), 1e3 * operations);
             case ResourceValues.ALLOCATED_PER_REPLICA -> ratio(total.allocatedBytes(), operations);

@@ -103,8 +103,8 @@ public final class DistributionPlot {
         }));
         ChartAxis axis = x.axis();
         // an axis that ended with the curves would hide that they end below 1
-        ChartAxis fraction =
-                ChartAxis.linear("cumulative fraction of " + NumberFormats.plural(noun), "").withTicks(List.of(0, 1));
+        ChartAxis fraction = ChartAxis.linear("cumulative fraction of " + NumberFormats.plural(noun), "")
+                .withTicks(List.of(0, 1));
         notes.addAll(DeadlineText.legend(table, x.metrics()));
         return new DataCharts.Plot(Chart.of(axis.name(), axis, fraction, series), PlotNotes.of(table, bounds, notes));
     }
