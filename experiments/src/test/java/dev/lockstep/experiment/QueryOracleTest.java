@@ -158,6 +158,37 @@ class QueryOracleTest {
     }
 
     @Tag("ci")
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void aKeptRunGivesTheSameTablesAsASimulation(long seed) {
+        String yaml = generated(new SplittableRandom(seed));
+        Scenario scenario = ScenarioTree.parse(yaml).bind();
+        Signal<Sent> bytes = Signal.of(Sent.class, Sent::bytes);
+        List<Metric> metrics = Stream.of(
+                        BUILT_IN, RESTATED.values(), List.of(bytes.rate("rate"), bytes.percentile("p80", 80)))
+                .flatMap(Collection::stream)
+                .sorted(Comparator.comparing(Metric::name))
+                .toList();
+        List<RecordedRuns> simulated = Stream.of(
+                        Split.NONE.byKind(), Split.NONE.every(ofMillis(700)).byNode())
+                .map(split -> new RecordedRuns(split, metrics))
+                .toList();
+        record(Runner.prepare(scenario, seed), simulated);
+        Query query = Query.of(scenario, seed);
+        query.table(THROUGHPUT);
+
+        List<Query> reusing = List.of(query.byKind(), query.every(ofMillis(700)).byNode());
+        for (int i = 0; i < reusing.size(); i++) {
+            DataTable table = reusing.get(i).table(metrics.toArray(Metric[]::new));
+            for (Metric metric : metrics) {
+                assertThat(table.column(metric))
+                        .as("%s of%n%s", metric, yaml)
+                        .containsExactly(new DataTable(simulated.get(i)).column(metric));
+            }
+        }
+    }
+
+    @Tag("ci")
     @Test
     void requestsThatStillWaitCountInTheRunsOfAnExperiment() {
         Metric p99 = MILLIS.percentile("ownP99", 99).lowerIsBetter();

@@ -97,7 +97,13 @@ class QueryTest {
         ExperimentResult result =
                 Experiment.of(HEALTHY).vary("nodes", 3, 5).seeds(1, 3).run();
         result.query().parallel(1).export(Sent.class, directory.resolve("a.csv"));
-        result.query().parallel(3).export(Sent.class, directory.resolve("b.csv"));
+        Experiment.of(HEALTHY)
+                .vary("nodes", 3, 5)
+                .seeds(1, 3)
+                .run()
+                .query()
+                .parallel(3)
+                .export(Sent.class, directory.resolve("b.csv"));
         CellSelection five = result.where("nodes", 5);
 
         assertThat(directory.resolve("a.csv"))

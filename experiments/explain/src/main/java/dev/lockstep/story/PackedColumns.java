@@ -1,5 +1,6 @@
 package dev.lockstep.story;
 
+import dev.lockstep.data.Varints;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -10,30 +11,19 @@ import java.util.zip.GZIPOutputStream;
 /** Encodes numbers and strings for embedding in a page: gzip-compressed, then Base64, which is safe in HTML. */
 final class PackedColumns {
 
-    private static final int BITS = 7;
-    private static final int MORE = 1 << BITS;
+    private final Varints numbers = new Varints();
 
-    private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-
-    /**
-     * Appends a number as an unsigned varint: seven bits per byte, least significant first, with the high bit set if
-     * more follow.
-     */
+    /** Appends a number as an unsigned varint. */
     void add(long number) {
         if (number < 0) {
             throw new IllegalArgumentException("number=" + number + " must be at least 0");
         }
-        long rest = number;
-        while (rest >= MORE) {
-            bytes.write((int) (rest & (MORE - 1)) | MORE);
-            rest >>>= BITS;
-        }
-        bytes.write((int) rest);
+        numbers.add(number);
     }
 
     /** Returns the encoding of all numbers appended so far. */
     String packed() {
-        return packed(bytes.toByteArray());
+        return packed(numbers.toByteArray());
     }
 
     static String packed(String text) {

@@ -164,7 +164,8 @@ public final class CellSelection {
 
     /** Returns a query that repeats the runs of the selected cells, for timelines, exports and further metrics. */
     public Query query() {
-        return new Query(selected.stream().flatMap(this::sources).toList(), Split.NONE, result.workers());
+        return new Query(
+                selected.stream().flatMap(this::sources).toList(), Split.NONE, result.workers(), result.trafficCache());
     }
 
     /** Returns the parameters of the selected cells, such as {@code nodes=5, network.loss=0.01}. */

@@ -7,6 +7,7 @@ import dev.lockstep.runlog.RunValues;
 import dev.lockstep.runner.SweepTask;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.study.DifferenceFrames;
+import dev.lockstep.study.query.TrafficCache;
 import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.FitSweep;
 import dev.lockstep.sweep.SweepResult;
@@ -22,6 +23,7 @@ public final class ExperimentResult extends StudyResult<ExperimentResult> {
 
     private final Grid grid;
     private final int workers;
+    private final TrafficCache trafficCache = new TrafficCache();
     private final Outcome outcome;
     private final SweepResult sweep;
     private final FitSweep fits;
@@ -155,9 +157,13 @@ public final class ExperimentResult extends StudyResult<ExperimentResult> {
         return sweep;
     }
 
-    /** Returns a query that repeats all runs, for timelines, exports and further metrics. */
+    /** Returns a query of all runs, for timelines, exports and further metrics. */
     public Query query() {
         return all().query();
+    }
+
+    TrafficCache trafficCache() {
+        return trafficCache;
     }
 
     int workers() {

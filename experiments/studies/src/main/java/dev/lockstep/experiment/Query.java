@@ -23,6 +23,7 @@ import dev.lockstep.scenario.progress.RunCost;
 import dev.lockstep.scenario.progress.WorkMeter;
 import dev.lockstep.study.query.RecordedRuns;
 import dev.lockstep.study.query.RequestRows;
+import dev.lockstep.study.query.TrafficCache;
 import dev.lockstep.sweep.EventExport;
 import dev.lockstep.sweep.Seeds;
 import java.nio.file.Path;
@@ -37,12 +38,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Splits the metrics of simulated runs by time, node and kind, or exports their events. A query holds no data: each call of
- * {@link #table} or {@link #export} executes its runs once, in parallel. Instances are immutable.
+ * Splits the metrics of simulated runs by time, node and kind, or exports their events. Instances are immutable.
  *
  * <pre>{@code
  * Query.of(scenario, 1).every(Duration.ofSeconds(1)).table(Metrics.THROUGHPUT, Metrics.LATENCY_P99).save("timeline.csv");
  * }</pre>
+ *
+ * <p>The first table or export executes the runs, in parallel, and keeps up to 128 MB of their requests and messages. Later ones of
+ * the same result, or of copies of the same query, reuse those. They repeat a run only if it did not fit, or if they need utilization,
+ * a gauge or the events of a protocol.
  *
  * <p>Without {@link #every} or {@link #between}, a table covers the measurement window, and {@code failedShare} counts an overdue
  * request as timed out. The built-in totals, such as {@code messages}, and signals with the prefix {@code wholeRun.} cover the whole
@@ -66,14 +70,16 @@ public final class Query {
     private final List<Source> sources;
     private final Split split;
     private final int workers;
+    private final TrafficCache cache;
 
-    Query(List<Source> sources, Split split, int workers) {
+    Query(List<Source> sources, Split split, int workers, TrafficCache cache) {
         if (sources.isEmpty()) {
             throw new InvalidInputException("a query must have at least one seed");
         }
         this.sources = sources;
         this.split = split;
         this.workers = workers;
+        this.cache = cache;
     }
 
     /** Returns a query of one run of a scenario. {@link #seeds} chooses more. */
@@ -87,7 +93,7 @@ public final class Query {
     }
 
     private static Query of(List<Source> sources) {
-        return new Query(sources, Split.NONE, Runtime.getRuntime().availableProcessors());
+        return new Query(sources, Split.NONE, Runtime.getRuntime().availableProcessors(), new TrafficCache());
     }
 
     /**
@@ -104,7 +110,8 @@ public final class Query {
                             .mapToObj(seed -> new Source(any.cell, any.scenario, seed, null))
                             .toList(),
                     split,
-                    workers);
+                    workers,
+                    cache);
         }
         List<Source> chosen = sources.stream()
                 .filter(source -> source.seed >= first && source.seed <= last)
@@ -113,7 +120,7 @@ public final class Query {
             throw new InvalidInputException("seeds=" + seeds.text()
                     + " must have run in every selected cell; a query from Query.of(scenario, seed) takes any seeds");
         }
-        return new Query(chosen, split, workers);
+        return new Query(chosen, split, workers, cache);
     }
 
     /** Returns a copy that executes this many runs at once. The default is the experiment's setting, or else one per core. */
@@ -121,12 +128,12 @@ public final class Query {
         if (runs < 1) {
             throw new InvalidInputException("parallel=" + runs + " must be at least 1");
         }
-        return new Query(sources, split, runs);
+        return new Query(sources, split, runs, cache);
     }
 
     /** Returns a copy with a row for each period of this length. The last period may be shorter. */
     public Query every(Duration interval) {
-        return new Query(sources, split.every(interval), workers);
+        return new Query(sources, split.every(interval), workers, cache);
     }
 
     /**
@@ -142,17 +149,17 @@ public final class Query {
                                 + DurationText.format(source.scenario.duration()));
             }
         }
-        return new Query(sources, split.between(from, until), workers);
+        return new Query(sources, split.between(from, until), workers, cache);
     }
 
     /** Returns a copy with a row for each node: the client of a request, the sender of a message, the source of an event, or a replica. */
     public Query byNode() {
-        return new Query(sources, split.byNode(), workers);
+        return new Query(sources, split.byNode(), workers, cache);
     }
 
     /** Returns a copy with a row for each kind of request, kind of message, or class of event. */
     public Query byKind() {
-        return new Query(sources, split.byKind(), workers);
+        return new Query(sources, split.byKind(), workers, cache);
     }
 
     /**
@@ -269,12 +276,14 @@ public final class Query {
             scenarios.forEach(scenario -> progress.work().plan(RunCost.of(scenario)));
             ProgressListener listener = ProgressListener.both(
                     ProgressListener.cancellingWhen(isOver::get), ProgressListener.atEveryPosition(progress::pollAt));
+            long bytesPerRun = cache.bytesForEach(sources.size());
             int submitted = 0;
             for (int done = 0; done < sources.size(); done++) {
                 progress.reached(done, sources.size(), "");
                 while (submitted < sources.size() && executor.pending() / OrderedExecutor.WINDOW_PER_WORKER < workers) {
                     Source source = sources.get(submitted++);
-                    executor.submit(() -> record(source, recorders.apply(source), listener, progress.work()));
+                    executor.submit(
+                            () -> record(source, recorders.apply(source), bytesPerRun, listener, progress.work()));
                 }
                 Recorded<R> run = executor.take();
                 RecordedRuns.problemOf(run.source.cell, run.result)
@@ -287,18 +296,28 @@ public final class Query {
         }
     }
 
-    private static <R extends RunRecorder> Recorded<R> record(
-            Source source, R recorder, ProgressListener progress, WorkMeter work) {
-        Run run = Runner.prepare(source.scenario, source.seed);
-        run.record(recorder);
+    private <R extends RunRecorder> Recorded<R> record(
+            Source source, R recorder, long bytesPerRun, ProgressListener progress, WorkMeter work) {
         WorkMeter.Part part = work.begin(RunCost.of(source.scenario));
-        RunResult result = run.execute(ProgressListener.both(part.listener(), progress));
+        RunResult result = cache.record(
+                source.scenario,
+                source.seed,
+                recorder,
+                bytesPerRun,
+                recorders -> simulate(source, recorders, ProgressListener.both(part.listener(), progress)));
         part.finish();
+        return new Recorded<>(source, result, recorder);
+    }
+
+    private static RunResult simulate(Source source, List<RunRecorder> recorders, ProgressListener progress) {
+        Run run = Runner.prepare(source.scenario, source.seed);
+        recorders.forEach(run::record);
+        RunResult result = run.execute(progress);
         if (source.fingerprint != null && !source.fingerprint.equals(result.fingerprint())) {
             throw new IllegalStateException(RecordedRuns.nameOf(source.cell, result)
                     + " did not repeat: its fingerprint is " + result.fingerprint() + ", but was " + source.fingerprint
                     + ". The scenario or code has changed, or is not deterministic");
         }
-        return new Recorded<>(source, result, recorder);
+        return result;
     }
 }

@@ -202,6 +202,11 @@ public final class RequestRecorder implements RunRecorder {
     }
 
     @Override
+    public boolean readsOnlyTraffic() {
+        return true;
+    }
+
+    @Override
     public void event(long timeNanos, int node, ProtocolEvent event) {}
 
     @Override
