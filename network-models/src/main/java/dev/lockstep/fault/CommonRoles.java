@@ -49,6 +49,9 @@ public final class CommonRoles implements GroupedRoles {
     private final NodeKinds kinds;
     private final Host host;
 
+    /** Computed on first use, because each fault with a role looks it up. */
+    private @Nullable List<String> names;
+
     /**
      * Extends a protocol's roles.
      *
@@ -91,7 +94,10 @@ public final class CommonRoles implements GroupedRoles {
 
     @Override
     public List<String> names() {
-        return withCommon(ownNames, kinds);
+        if (names == null) {
+            names = withCommon(ownNames, kinds);
+        }
+        return names;
     }
 
     @Override

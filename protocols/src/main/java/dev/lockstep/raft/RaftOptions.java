@@ -241,12 +241,18 @@ public record RaftOptions(
 
     private static long leaseNanos(Duration electionTimeoutMin, Duration tick, boolean tickTimers, ReadOptions reads) {
         // The first tick of a timeout may occur immediately.
-        Duration shortest = tickTimers ? tick.multipliedBy(electionTimeoutMin.dividedBy(tick) - 1) : electionTimeoutMin;
-        return (long) (shortest.toNanos() / (1 + reads.clockDriftBound()));
+        long shortestNanos =
+                tickTimers ? (ticks(electionTimeoutMin, tick) - 1) * tick.toNanos() : electionTimeoutMin.toNanos();
+        return (long) (shortestNanos / (1 + reads.clockDriftBound()));
+    }
+
+    /** Avoids {@link Duration#dividedBy(Duration)}, which uses decimals, because each copy of the options is validated. */
+    private static long ticks(Duration timeout, Duration tick) {
+        return timeout.toNanos() / tick.toNanos();
     }
 
     private static void requireTicks(Duration electionTimeoutMin, Duration tick) {
-        if (electionTimeoutMin.dividedBy(tick) < MIN_ELECTION_TICKS) {
+        if (ticks(electionTimeoutMin, tick) < MIN_ELECTION_TICKS) {
             throw new IllegalArgumentException("electionTimeoutMin=" + electionTimeoutMin + " must be at least "
                     + MIN_ELECTION_TICKS + " times heartbeatInterval=" + tick + " with tickTimers=true");
         }

@@ -21,6 +21,13 @@ final class GeneratedFaults {
 
     private static FaultWindow declaredIn(FaultWindow fault) {
         FaultWindow.NoEffect why = fault.noEffect();
-        return why == null ? fault : RecordCopy.with(fault, "noEffect", RecordCopy.with(why, "generated", true));
+        if (why == null) {
+            return fault;
+        }
+        return new FaultWindow(
+                fault.fault(),
+                fault.fromSeconds(),
+                fault.untilSeconds(),
+                new FaultWindow.NoEffect(why.reason(), why.planned(), true, why.kind()));
     }
 }

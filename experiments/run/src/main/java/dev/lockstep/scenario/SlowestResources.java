@@ -32,7 +32,12 @@ public final class SlowestResources {
 
     public static DerivedTimeouts.Environment of(Scenario scenario) {
         // a loading cache would wrap the exception that rejects an invalid network
-        return KNOWN.asMap().computeIfAbsent(scenario, SlowestResources::find);
+        DerivedTimeouts.Environment slowest = KNOWN.getIfPresent(scenario);
+        if (slowest == null) {
+            slowest = find(scenario);
+            KNOWN.put(scenario, slowest);
+        }
+        return slowest;
     }
 
     /** Returns a note on the timeouts that are at least twice as long as on default machines, because they prolong every failover. */

@@ -31,6 +31,9 @@ public final class LargeValue {
     }
 
     private static long bytesOf(OperationMix mix) {
+        if (mix.valueSize() instanceof ValueSize.Fixed fixed) {
+            return fixed.size().bytes();
+        }
         return IntStream.rangeClosed(1, SAMPLES)
                 .map(index -> mix.valueSize().sampleBytes(Mix.mix64(index)))
                 .max()

@@ -4,12 +4,12 @@ import dev.lockstep.network.LinkSet;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Core;
 import dev.lockstep.protocol.PermanentFault;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The faulty nodes and links of one group, from which its healthy core is computed. */
@@ -59,9 +59,15 @@ final class GroupHealth {
 
     GroupHealth(Cluster group) {
         this.group = group;
-        cut = Stream.generate(BitSet::new).limit(group.size()).toArray(BitSet[]::new);
-        cutInbound = Stream.generate(BitSet::new).limit(group.size()).toArray(BitSet[]::new);
-        unreliable = Stream.generate(BitSet::new).limit(group.size()).toArray(BitSet[]::new);
+        cut = emptySets(group.size());
+        cutInbound = emptySets(group.size());
+        unreliable = emptySets(group.size());
+    }
+
+    private static BitSet[] emptySets(int count) {
+        BitSet[] sets = new BitSet[count];
+        Arrays.setAll(sets, _ -> new BitSet());
+        return sets;
     }
 
     void stop(int node) {
@@ -91,7 +97,7 @@ final class GroupHealth {
     }
 
     private void addLinks(BitSet[] links, BitSet nodes, BitSet others, @Nullable LinkSet only) {
-        nodes.stream().forEach(node -> {
+        for (int node = nodes.nextSetBit(0); node >= 0; node = nodes.nextSetBit(node + 1)) {
             // links between clients do not affect the core
             BitSet peers = others.get(0, group.isReplica(node) ? group.size() : group.replicas());
             peers.clear(node);
@@ -99,7 +105,7 @@ final class GroupHealth {
                 only.retainReceivers(node, peers);
             }
             links[node].or(peers);
-        });
+        }
     }
 
     /**
@@ -109,13 +115,17 @@ final class GroupHealth {
     HealthyCore core() {
         BitSet clients = healthy(group.replicas(), group.size());
         BitSet core = healthy(0, group.replicas());
-        IntStream.range(0, group.replicas())
-                .filter(replica -> !clients.isEmpty() && faultyLinks(replica, clients) == clients.cardinality())
-                .forEach(core::clear);
+        for (int replica = 0; replica < group.replicas() && !clients.isEmpty(); replica++) {
+            if (faultyLinks(replica, clients) == clients.cardinality()) {
+                core.clear(replica);
+            }
+        }
         removeUntilConnected(core, clients);
-        IntStream.range(group.replicas(), group.size())
-                .filter(client -> faultyLinks(client, core) > 0)
-                .forEach(clients::clear);
+        for (int client = group.replicas(); client < group.size(); client++) {
+            if (faultyLinks(client, core) > 0) {
+                clients.clear(client);
+            }
+        }
         List<Set<PermanentFault>> faults = IntStream.range(0, group.replicas())
                 .mapToObj(replica ->
                         core.get(replica) ? EnumSet.noneOf(PermanentFault.class) : faultsOf(replica, core, clients))
@@ -169,7 +179,9 @@ final class GroupHealth {
     private BitSet healthy(int from, int to) {
         BitSet nodes = new BitSet();
         nodes.set(from, to);
-        Stream.of(stopped, degraded, byzantine).forEach(nodes::andNot);
+        nodes.andNot(stopped);
+        nodes.andNot(degraded);
+        nodes.andNot(byzantine);
         return nodes;
     }
 

@@ -153,7 +153,11 @@ final class LastingFaults {
 
     private BitSet named(List<NodeTarget> targets) {
         BitSet ids = new BitSet();
-        targets.stream().filter(target -> !target.isRole()).forEach(target -> ids.set(target.id()));
+        for (NodeTarget target : targets) {
+            if (!target.isRole()) {
+                ids.set(target.id());
+            }
+        }
         BitSet nodes = new BitSet();
         for (int node = 0; node < group.size(); node++) {
             if (ids.get(idInRun.applyAsInt(node))) {
