@@ -17,7 +17,7 @@ final class DeliveryColumns {
     private final Split split;
     private final RowKeys keys;
     private final long plannedEndNanos;
-    private final ReachGauge gauge;
+    private ReachGauge gauge;
     private final Map<Cell, SpreadTimes> selected = new HashMap<>();
 
     /** The items outside the measurement window, which count if it has none. */
@@ -48,6 +48,7 @@ final class DeliveryColumns {
     /** Ends the run, and returns the keys of its rows. */
     List<RowKey> end(long endNanos) {
         hasBacklog = gauge.endPairs(endNanos);
+        gauge = ReachGauge.NONE;
         if (selected.isEmpty()) {
             selected.putAll(others);
         }

@@ -5,11 +5,11 @@ import com.google.common.collect.Iterables;
 import com.google.common.collect.Multiset;
 import dev.lockstep.measure.UsageGauge;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -52,13 +52,9 @@ final class LabelledGauge implements UsageGauge {
         this.replicas = replicas;
     }
 
-    Set<RowKey> keys() {
-        return rows.keySet();
-    }
-
-    /** Returns the position of a row in the readings, or -1. */
-    int indexOf(RowKey key) {
-        return rows.getOrDefault(key, -1);
+    /** Returns a view of the position of each row in the readings. */
+    Map<RowKey, Integer> rows() {
+        return Collections.unmodifiableMap(rows);
     }
 
     /** Notes whether the present is in the measurement window. */
@@ -93,7 +89,7 @@ final class LabelledGauge implements UsageGauge {
         });
     }
 
-    /** Returns the value of each row by its {@linkplain #indexOf index}, or NaN if it had no replica. */
+    /** Returns the value of each row by its {@linkplain #rows position}, or NaN if it had no replica. */
     @Override
     public double[] read() {
         Totals totals = inWindow.nanos.isEmpty() ? current : inWindow;

@@ -6,6 +6,7 @@ import dev.lockstep.measure.UsageGauge.Resource;
 import dev.lockstep.protocol.Metric;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -24,8 +25,8 @@ final class UsageColumn {
     /** Null if the resource is unlimited, and after the run. */
     private @Nullable UsageGauge gauge;
 
-    /** Null unless the rows have labels. */
-    private final @Nullable LabelledGauge labelled;
+    /** The position of each row in the readings, if the rows have labels. */
+    private final @Nullable Map<RowKey, Integer> rows;
 
     /** The boundary of the last reading. */
     private long readNanos;
@@ -38,21 +39,22 @@ final class UsageColumn {
         UsageGauge ofPeriods = split.isTimed() || !split.labels().isEmpty()
                 ? gauges.ofPeriods(resource).orElse(null)
                 : null;
-        labelled = split.labels().isEmpty() || ofPeriods == null
+        LabelledGauge labelled = split.labels().isEmpty() || ofPeriods == null
                 ? null
                 : new LabelledGauge(
                         ofPeriods, ofRun, isBytes, keys, run.cluster().replicas());
+        rows = labelled == null ? null : labelled.rows();
         gauge = labelled != null ? labelled : split.isTimed() ? ofPeriods : ofRun;
     }
 
     /** Returns the gauge that must learn of each change of labels, if the run is in progress. */
     Optional<LabelledGauge> labelled() {
-        return gauge == null ? Optional.empty() : Optional.ofNullable(labelled);
+        return gauge instanceof LabelledGauge labelled ? Optional.of(labelled) : Optional.empty();
     }
 
     /** Returns the keys of the rows with labels. */
     Set<RowKey> keys() {
-        return labelled == null ? Set.of() : labelled.keys();
+        return rows == null ? Set.of() : rows.keySet();
     }
 
     static @Nullable Resource resourceOf(Metric metric) {
@@ -82,7 +84,7 @@ final class UsageColumn {
     }
 
     void sample(long nowNanos) {
-        labelled().ifPresent(rows -> rows.cut(nowNanos));
+        labelled().ifPresent(labelled -> labelled.cut(nowNanos));
         UsageGauge source = Objects.requireNonNull(gauge);
         if (readNanos < split.fromNanos()) {
             source.readInto(beforeFirstPeriod -> {});
@@ -107,7 +109,7 @@ final class UsageColumn {
             sample(endNanos);
         } else if (isBytes && !periods.isEmpty() && readNanos == endNanos) {
             double[] last = periods.getLast();
-            labelled().ifPresent(rows -> rows.cut(endNanos));
+            labelled().ifPresent(labelled -> labelled.cut(endNanos));
             double[] rest = selected(gauge.read());
             for (int index = 0; index < last.length; index++) {
                 rest[index] = DoubleStream.of(last[index], rest[index])
@@ -127,9 +129,9 @@ final class UsageColumn {
             return null;
         }
         double[] values = periods.get(period);
-        int index = labelled != null ? labelled.indexOf(key) : Math.max(0, key.node());
-        int rows = labelled == null && split.isByNode() ? values.length - 1 : values.length;
-        if (index < 0 || index >= rows || Double.isNaN(values[index])) {
+        int index = rows != null ? rows.getOrDefault(key, -1) : Math.max(0, key.node());
+        int count = rows == null && split.isByNode() ? values.length - 1 : values.length;
+        if (index < 0 || index >= count || Double.isNaN(values[index])) {
             return null;
         }
         double value = values[index];

@@ -202,5 +202,10 @@ public final class RequestRecorder extends WaitRecorder {
     }
 
     @Override
+    public boolean readsOnlyTraffic() {
+        return true;
+    }
+
+    @Override
     public void event(long timeNanos, int node, ProtocolEvent event) {}
 }
