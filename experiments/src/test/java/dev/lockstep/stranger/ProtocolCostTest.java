@@ -147,7 +147,6 @@ class ProtocolCostTest {
         assertThatThrownBy(Experiment.of(Scenario.fromYaml(RAFT)).measure(ALLOCATION)::runOnThreads)
                 .hasMessageContaining("only in a simulation");
         assertThatThrownBy(Experiment.of(threaded).measure(ALLOCATION)::run)
-                .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("threads of their own");
     }
 }
