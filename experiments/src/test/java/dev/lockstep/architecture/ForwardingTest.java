@@ -115,6 +115,9 @@ class ForwardingTest {
             new Exemption(
                     "(InterceptedNode.Tap|GroupNode.LocalContext).hostServices .*",
                     "returns a wrapper, which is checked by itself"),
+            new Exemption("MeteredNode.(hostServices|storage) .*", "returns a wrapper, which is checked by itself"),
+            new Exemption("MeteredNode.MeteredServices.isMetered .*", "exists to say so"),
+            new Exemption("LabelledGauge.(read|readInto) .*", "reads its source in cut(), whenever a label changes"),
             new Exemption("InterceptedNode.Tap.storage .*", "returns a FaultyStorage, which is checked by itself"),
             new Exemption(
                     "GuidedStrategy.(combinations|draft|scenario) .*",

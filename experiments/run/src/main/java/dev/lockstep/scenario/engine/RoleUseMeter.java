@@ -11,6 +11,7 @@ import dev.lockstep.realtime.ThreadUse;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.RoleUse;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -89,14 +90,15 @@ final class RoleUseMeter implements Observer {
         total.replicas().forEach(one -> count(one.node(), new Reading(total.measuredNanos(), operations, one.use())));
         // the result counts the operations by when they were invoked
         double scale = result.operations().succeeded() / Math.max(1.0, (double) operations);
-        return used.cellSet().stream()
-                .map(cell -> new RoleUse(
-                        cell.getRowKey(),
-                        cell.getColumnKey(),
-                        cell.getValue().nanos / 1e9,
-                        scale * cell.getValue().operations,
-                        cell.getValue().use,
-                        current[cell.getRowKey()].equals(cell.getColumnKey()) ? heapBytes.get(cell.getRowKey()) : null))
-                .toList();
+        List<RoleUse> all = new ArrayList<>();
+        used.rowMap()
+                .forEach((node, byRole) -> byRole.forEach((role, sum) -> all.add(new RoleUse(
+                        node,
+                        role,
+                        sum.nanos / 1e9,
+                        scale * sum.operations,
+                        sum.use,
+                        current[node].equals(role) ? heapBytes.get(node) : null))));
+        return all;
     }
 }
