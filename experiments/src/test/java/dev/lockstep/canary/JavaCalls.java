@@ -117,7 +117,7 @@ final class JavaCalls {
     }
 
     static Report saveBaseline(Subject subject) {
-        return verdict(subject, Experiment.of(subject.scenario()).saveBaseline(baseline(subject)));
+        return verdict(subject, Experiment.of(subject.scenario()).seeds(1, 3).saveBaseline(baseline(subject)));
     }
 
     static Report compareBaseline(Subject subject) throws Exception {

@@ -101,7 +101,7 @@ class ViewsAgreeTest {
 
     @Test
     void soHasABaselineComparison() throws IOException {
-        run("baseline save DIR/b.json DIR/s.yaml --set nodes=3,4");
+        run("baseline save DIR/b.json DIR/s.yaml --seeds 3 --set nodes=3,4");
         JsonNode json = assertViewsAgree("baseline compare DIR/b.json --set network.topology.mesh.delay=20ms", true);
 
         assertThat(json.at("/tables/changes/rows/0/values/remark").textValue()).isEqualTo("WORSE");

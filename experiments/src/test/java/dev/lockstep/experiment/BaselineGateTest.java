@@ -27,7 +27,8 @@ class BaselineGateTest {
 
     private static final String DELAY = "network.topology.mesh.delay";
     private static final String HINT = "-Dlockstep.saveBaseline=true";
-    private static final Experiment ECHO = Experiment.of(scenario("echo", "1ms"));
+    private static final Experiment ECHO =
+            Experiment.of(scenario("echo", "1ms")).seeds(1, 3);
     private static final Experiment SLOWER = ECHO.vary(DELAY, "1150us");
 
     @TempDir
@@ -129,7 +130,7 @@ class BaselineGateTest {
         assertFails(
                 compare(ECHO.vary("nodes", 2, 3, 4, 5)), "INCOMPLETE", "not in the baseline, so not compared: nodes=2");
         assertRejected(ECHO, "cases [echo], but has [nodes=3");
-        assertRejected(ECHO.vary("nodes", 3, 4, 5).seeds(1, 2), "seeds 1..2, but has 1..");
+        assertRejected(ECHO.vary("nodes", 3, 4, 5).seeds(1, 2), "seeds 1..2, but has 1..3");
     }
 
     @Test
