@@ -18,6 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
@@ -47,15 +49,37 @@ class InitCommandTest {
     }
 
     @Test
-    void aProjectTunesTheCompilerAsTheCheckoutDoesAndLeavesTheCollectorToItsUser() throws IOException {
+    void aProjectLeavesMavensCollectorToItsUser() {
         execute(0, "init", directory + "/abd");
-        List<String> tuning = Files.readAllLines(Path.of("../.mvn/jvm.config")).stream()
-                .filter(option -> option.matches("-XX:.*(Tier4|Inline|Loop).*"))
-                .toList();
 
-        assertThat(Files.readAllLines(directory.resolve("abd/.mvn/jvm.config")))
-                .containsAll(tuning)
-                .noneMatch(option -> option.endsWith("GC"));
+        assertThat(directory.resolve("abd/.mvn/jvm.config")).content().doesNotContain("GC");
+    }
+
+    @Test
+    void everyWayOfStartingTunesTheCompilerAlike() throws IOException {
+        execute(0, "init", directory + "/maven");
+        execute(0, "init", "--gradle", directory + "/gradle");
+        List<String> tuning = compilerOptions(Path.of("../.mvn/jvm.config"));
+
+        assertThat(tuning).isNotEmpty();
+        assertThat(List.of(
+                        Path.of("../lockstep"),
+                        Path.of("../lockstep.cmd"),
+                        directory.resolve("maven/.mvn/jvm.config"),
+                        directory.resolve("maven/.run/Application.run.xml"),
+                        directory.resolve("maven/.vscode/settings.json"),
+                        directory.resolve("maven/LatencyExperiment.launch"),
+                        directory.resolve("gradle/build.gradle")))
+                .allSatisfy(
+                        file -> assertThat(compilerOptions(file)).as("%s", file).isEqualTo(tuning));
+    }
+
+    private static List<String> compilerOptions(Path file) throws IOException {
+        return Pattern.compile("-XX:\\w*(Tier4|Inline|Loop)\\w*=\\d+")
+                .matcher(Files.readString(file))
+                .results()
+                .map(MatchResult::group)
+                .toList();
     }
 
     @Test
@@ -146,7 +170,15 @@ class InitCommandTest {
                 .doesNotContain("exec:java");
         assertThat(directory.toFile().list())
                 .containsExactlyInAnyOrder(
-                        "build.gradle", "settings.gradle", "README.md", "scenario.yaml", ".gitignore", "src");
+                        "build.gradle",
+                        "settings.gradle",
+                        "README.md",
+                        "scenario.yaml",
+                        ".gitignore",
+                        "src",
+                        ".run",
+                        ".vscode",
+                        "LatencyExperiment.launch");
     }
 
     @Test

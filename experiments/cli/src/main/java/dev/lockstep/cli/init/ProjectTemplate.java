@@ -1,6 +1,7 @@
 package dev.lockstep.cli.init;
 
 import com.google.common.base.CharMatcher;
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Iterables;
 import com.google.common.io.Resources;
 import dev.lockstep.data.Suggestions;
@@ -15,12 +16,14 @@ import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.text.Normalizer;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.lang.model.SourceVersion;
 
@@ -32,6 +35,9 @@ import javax.lang.model.SourceVersion;
 record ProjectTemplate(String name, ProjectKind kind) {
 
     private static final int MAX_NAME_LENGTH = 40;
+
+    /** Only for an IDE, which shows the options. The JVM rejects two collectors, and a build's environment may name another. */
+    private static final String COLLECTOR = "-XX:+UseParallelGC -XX:InitialRAMPercentage=12.5 -XX:NewRatio=1";
 
     /** Matches the lines between {@code #if condition} and {@code #end}. Innermost sections match first. */
     private static final Pattern SECTION = Pattern.compile("(?m)^#if (\\S+)\\R((?:(?!#if |#end).*\\R)*+)#end\\R");
@@ -80,27 +86,22 @@ record ProjectTemplate(String name, ProjectKind kind) {
      */
     Map<String, String> files(BuildTool tool, Optional<BundledRepository> bundled) {
         String xmlPath = bundled.map(BundledRepository::xmlPath).orElse("");
-        Map<String, String> values = Map.of(
-                "NAME",
-                name,
-                "PACKAGE",
-                packageName(),
-                "PACKAGE_PATH",
-                packageName().replace('.', '/'),
-                "VERSION",
-                bundled.map(BundledRepository::version).orElseGet(LockstepVersion::artifact),
-                "REPOSITORY_XML",
-                xmlPath,
-                "REPOSITORY_URL",
-                bundled.map(BundledRepository::mavenUrl).orElse(""),
-                "REPOSITORY_PATH",
-                bundled.map(BundledRepository::groovyPath).orElse(""),
-                "BUILD_FILE",
-                tool.files.get(0),
-                "OUTPUT",
-                tool.outputDirectory,
-                "CLASSES",
-                tool.classDirectory);
+        Map<String, String> values = ImmutableMap.<String, String>builder()
+                .put("NAME", name)
+                .put("PACKAGE", packageName())
+                .put("PACKAGE_PATH", packageName().replace('.', '/'))
+                .put("VERSION", bundled.map(BundledRepository::version).orElseGet(LockstepVersion::artifact))
+                .put("REPOSITORY_XML", xmlPath)
+                .put("REPOSITORY_URL", bundled.map(BundledRepository::mavenUrl).orElse(""))
+                .put(
+                        "REPOSITORY_PATH",
+                        bundled.map(BundledRepository::groovyPath).orElse(""))
+                .put("BUILD_FILE", tool.files.getFirst())
+                .put("OUTPUT", tool.outputDirectory)
+                .put("CLASSES", tool.classDirectory)
+                .put("JVM_OPTIONS", jvmOptions())
+                .put("IDE_OPTIONS", jvmOptions() + " " + COLLECTOR)
+                .buildOrThrow();
         Map<String, Boolean> conditions = Map.of(
                 "protocol",
                 kind.simulatesProtocol(),
@@ -123,10 +124,21 @@ record ProjectTemplate(String name, ProjectKind kind) {
                 "non-ascii",
                 !CharMatcher.ascii().matchesAllOf(xmlPath));
         Map<String, String> files = new LinkedHashMap<>();
-        for (String path : Iterables.concat(tool.files, kind.files)) {
+        for (String path : Iterables.concat(tool.files, kind.files, ideFiles())) {
             files.put(fill(path, values), fill(select(templateOf(path), conditions), values));
         }
         return files;
+    }
+
+    private List<String> ideFiles() {
+        return kind.simulatesProtocol()
+                ? List.of(".run/Application.run.xml", ".vscode/settings.json", "LatencyExperiment.launch")
+                : List.of();
+    }
+
+    /** Returns the options that Maven gets, on one line. */
+    private String jvmOptions() {
+        return templateOf("jvm.config").lines().collect(Collectors.joining(" "));
     }
 
     private static String select(String template, Map<String, Boolean> conditions) {
