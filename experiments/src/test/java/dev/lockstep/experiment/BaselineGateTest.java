@@ -40,7 +40,7 @@ class BaselineGateTest {
         save(ECHO.vary("nodes", 3, 5));
         assertThat(command(0, "compare")).contains("2 of 2 cases have unchanged fingerprints; no case is worse");
 
-        command(0, "save", "--suite", suite("1ms"));
+        command(0, "save", "--suite", suite("1ms"), "--seeds=3");
         assertThat(compare(ECHO).assertPassed().differences()).isEmpty();
         List<String> expected = command(1, "compare", "--suite", suite("1150us"));
 
