@@ -63,6 +63,7 @@ final class Smaller {
             new Change("bench --quick", "$", " --case raft-formation --seeds 1"),
             new Change("bench --growth", "$", " --condition calm --set nodes=2 --set duration=2s"),
             new Change("baseline save", "--duration \\d+s", "--duration 2s --seeds 1..2"),
+            new Change("baseline save", "nodes=3,5$", "nodes=3,5 --seeds 1..2"),
             new Change("real", "20s", "2s --warm-up 200ms"),
             new Change("calibrate", "$", " --stage 200ms"),
             new Change("predict", " --set clients=400 .*", ""),
