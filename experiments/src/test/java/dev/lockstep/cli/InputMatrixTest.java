@@ -290,7 +290,8 @@ class InputMatrixTest {
 
         assertThat(command.options())
                 .extracting((OptionSpec option) -> OptionNames.of(option).get(0))
-                .filteredOn(name -> !name.equals("--every") && !name.equals(SeedOption.NAME))
+                .filteredOn(name ->
+                        !List.of("--every", ExportOption.BY, SeedOption.NAME).contains(name))
                 .isSubsetOf(samples().keySet().stream().map(Setting::option).toList());
     }
 

@@ -224,7 +224,8 @@ class RealThreadsTest {
         assertThatThrownBy(busy::assertPassed).hasMessageStartingWith("INVALID TIMINGS in 1 of 2 runs");
         assertThat(busy.toString()).startsWith("INVALID TIMINGS").containsPattern("seed 2:\\RINVALID TIMINGS");
         assertThat(StudyResult.text(busy::printSummary)).containsPattern("verdict +invalid timings");
-        assertThatThrownBy(() -> busy.estimate(Metrics.LIVE_HEAP)).hasMessageContaining("other processes were busy");
+        assertThatThrownBy(() -> busy.estimate(Metrics.THROUGHPUT)).hasMessageContaining("other processes were busy");
+        assertThat(busy.estimate(Metrics.LIVE_HEAP)).isEqualTo(quiet.estimate(Metrics.LIVE_HEAP));
     }
 
     @Test
