@@ -29,7 +29,7 @@ class JobTest {
                 new SessionPlan("run", List.of("run"), scenario.name(), 1),
                 warning -> statesWhileClosing.add(job.view(0).state()));
 
-        job.run(recorder, alert -> {});
+        job.run(recorder, "", alert -> {});
 
         assertThat(statesWhileClosing).containsExactly(Job.State.RUNNING);
         assertThat(job.view(0).state()).isEqualTo(Job.State.HELD);

@@ -1,5 +1,6 @@
 package dev.lockstep.recording;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.lockstep.data.ExtendedObject;
 import dev.lockstep.data.NumberFormats;
@@ -7,6 +8,8 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.Verdict;
+import dev.lockstep.store.CommandForm;
 import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.SweepRun;
 import dev.lockstep.sweep.SweepSink;
@@ -27,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -152,12 +156,21 @@ public final class Recorder implements SweepSink, AutoCloseable {
 
     /** Records the verdict that the command reports. See {@link VerdictLine}. */
     @Internal
-    public void concluded(String status, List<String> findings) {
+    public void concluded(Verdict verdict, List<String> findings) {
         if (!lacksThresholds) {
-            write(
-                    Spool.VERDICT,
-                    new VerdictLine(
-                            status, findings.stream().limit(MAX_FINDINGS).toList()));
+            List<String> first = findings.stream()
+                    .limit(MAX_FINDINGS)
+                    .map(CommandForm.current().withoutLocalPaths())
+                    .toList();
+            write(Spool.VERDICT, new VerdictLine(verdict.conclusion().name(), first));
+        }
+    }
+
+    /** Records the page of the command's outcome. It is built only if there is a place for it. */
+    @Internal
+    public void page(Supplier<JsonNode> page) {
+        if (sink != null) {
+            write(Spool.PAGE, page.get());
         }
     }
 

@@ -9,13 +9,14 @@ import java.util.Map;
 /** The naming scheme and line format of spool files. */
 final class Spool {
 
-    static final FileFormat FORMAT = new FileFormat("lockstep-spool", 2, List.of());
+    static final FileFormat FORMAT = new FileFormat("lockstep-spool", 3, List.of());
 
     static final String SESSION = "session";
     static final String SCENARIO = "scenario";
     static final String RUN = "run";
     static final String THRESHOLDS = "thresholds";
     static final String VERDICT = "verdict";
+    static final String PAGE = "page";
     static final String END = "end";
 
     /** The field of a run that has its {@link RunOrigin}. Version 1 lacks it. */

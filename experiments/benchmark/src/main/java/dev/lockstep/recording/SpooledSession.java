@@ -175,10 +175,11 @@ public final class SpooledSession implements AutoCloseable {
             case Spool.RUN -> bindRun(tree.path(kind), reader);
             case Spool.THRESHOLDS -> reader.thresholds(json.bind(tree.path(kind), ThresholdsLine.class));
             case Spool.VERDICT -> reader.verdict(json.bind(tree.path(kind), VerdictLine.class));
+            case Spool.PAGE -> reader.page(tree.path(kind));
             case Spool.END -> reader.end(json.bind(tree.path(kind), EndLine.class));
             default ->
                 throw new InvalidInputException(
-                        "the line must be a session, scenario, run, thresholds, verdict or end record");
+                        "the line must be a session, scenario, run, thresholds, verdict, page or end record");
         }
     }
 
@@ -246,6 +247,10 @@ public final class SpooledSession implements AutoCloseable {
         /** Receives the verdict of the session. */
         @Internal
         default void verdict(VerdictLine line) {}
+
+        /** Receives the page of the session's outcome. */
+        @Internal
+        default void page(JsonNode page) {}
 
         /** Receives the end of the session. */
         void end(EndLine line);

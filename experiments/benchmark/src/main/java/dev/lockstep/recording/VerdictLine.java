@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * The spool line with the verdict that a command has reported.
  *
- * @param status {@code PASSED}, {@code UNDECIDED}, {@code FAILED}, {@code NO_VERDICT} or {@code INTERRUPTED}
+ * @param status the name of its {@link dev.lockstep.scenario.Conclusion}
  * @param findings the first of the lines that explain it
  */
 @Internal

@@ -51,7 +51,7 @@ final class LoadedCrashExperiment {
         Run run = trial.prepare(scenario, monitor);
         RunResult result = trial.runUntil(run, () -> monitor.recovery(crash).isPresent());
         if (!result.held()) {
-            trial.put(Criterion.LOADED_RECOVERY, null, Trial.CHECK_FAILED);
+            trial.put(Criterion.LOADED_RECOVERY, null, Absence.CHECK_FAILED);
         } else if (result.faultImpacts().isEmpty()) {
             trial.put(Criterion.LOADED_RECOVERY, null, Trial.NO_EFFECT);
         } else {

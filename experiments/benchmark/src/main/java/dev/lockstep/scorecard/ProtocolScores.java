@@ -60,7 +60,7 @@ public final class ProtocolScores {
                     .filter(part -> !part.observations().containsKey(seed))
                     .findFirst();
             all = lacking.isPresent()
-                    ? all.without(lacking.get().whyAbsent())
+                    ? all.without(lacking.get().absence())
                     : all.with(
                             seed,
                             parts.stream()

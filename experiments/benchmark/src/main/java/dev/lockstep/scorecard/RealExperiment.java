@@ -52,7 +52,7 @@ final class RealExperiment {
                     trial,
                     measureFrom);
         } else {
-            trial.omit(CRITERIA, Trial.CHECK_FAILED);
+            trial.omit(CRITERIA, Absence.CHECK_FAILED);
             trial.realViolation = checked.violations().get(0);
         }
         return Optional.of(checked);
@@ -73,10 +73,10 @@ final class RealExperiment {
         RealRun run = prepare(scenario, trial, measureFrom);
         RealResult result = run.executeQuietly(ProgressListener.NONE);
         if (!result.violations().isEmpty()) {
-            trial.omit(CRITERIA, Trial.CHECK_FAILED);
+            trial.omit(CRITERIA, Absence.CHECK_FAILED);
             trial.realViolation = result.violations().get(0);
         } else if (result.resources() == null || result.operations().succeeded() == 0) {
-            trial.omit(CRITERIA, Trial.NO_SUCCESS);
+            trial.omit(CRITERIA, Absence.NO_SUCCESS);
         } else {
             Map<String, Double> values = ResourceValues.of(result);
             trial.put(Criterion.JVM_CPU, values.get(ResourceValues.REPLICAS_CPU), "not measured");

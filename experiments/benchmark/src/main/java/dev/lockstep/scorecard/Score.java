@@ -15,30 +15,34 @@ import org.jspecify.annotations.Nullable;
  * A cell of the scorecard.
  *
  * @param observations the value of each seed that has one
- * @param whyAbsent why the first seed without a value has none; empty if all seeds have one
+ * @param absence why a seed has no value
  * @param seeds the number of seeds that were tried
  */
-public record Score(Criterion criterion, SortedMap<Long, Measured> observations, String whyAbsent, int seeds) {
+public record Score(Criterion criterion, SortedMap<Long, Measured> observations, Absence absence, int seeds) {
 
     static Score empty(Criterion criterion) {
-        return new Score(criterion, new TreeMap<>(), "", 0);
+        return new Score(criterion, new TreeMap<>(), Absence.NONE, 0);
     }
 
     Score with(long seed, Measured value) {
         SortedMap<Long, Measured> more = new TreeMap<>(observations);
         more.put(seed, value);
-        return new Score(criterion, more, whyAbsent, seeds + 1);
+        return new Score(criterion, more, absence, seeds + 1);
     }
 
-    Score without(String reason) {
-        boolean replaces = whyAbsent.isEmpty() || reason.equals(Trial.CHECK_FAILED);
-        return new Score(criterion, observations, replaces ? reason : whyAbsent, seeds + 1);
+    Score without(Absence reason) {
+        return new Score(criterion, observations, absence.or(reason), seeds + 1);
+    }
+
+    /** Returns why the first seed without a value has none, unless a check failed in another. It is empty if all seeds have one. */
+    public String whyAbsent() {
+        return absence.text();
     }
 
     /** Returns whether a check failed with some seed. */
     @Internal
     public boolean hasFailed() {
-        return whyAbsent.equals(Trial.CHECK_FAILED);
+        return absence.isFailure();
     }
 
     /** Returns whether a measurement ended at a limit, so that the true value may be higher. */

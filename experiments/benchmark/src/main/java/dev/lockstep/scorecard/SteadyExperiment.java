@@ -55,7 +55,7 @@ final class SteadyExperiment {
         SweepRun measured = trial.lastRun();
         boolean held = result.held();
         if (!held || result.operations().succeeded() == 0) {
-            String reason = held ? Trial.NO_SUCCESS : Trial.CHECK_FAILED;
+            Absence reason = held ? Absence.NO_SUCCESS : Absence.CHECK_FAILED;
             trial.omit(COSTS, reason);
             trial.omit(STALENESS, reason);
             return;
@@ -101,7 +101,7 @@ final class SteadyExperiment {
         if (trial.run(scenario, staleReads).held()) {
             recordStaleness(trial, trial.lastRun(), staleReads);
         } else {
-            trial.omit(STALENESS, Trial.CHECK_FAILED);
+            trial.omit(STALENESS, Absence.CHECK_FAILED);
         }
     }
 
@@ -134,7 +134,7 @@ final class SteadyExperiment {
             trial.put(
                     criterion.at(cluster.nodes()),
                     metrics.get(criterion.name()),
-                    held ? Trial.NO_SUCCESS : Trial.CHECK_FAILED);
+                    held ? Absence.NO_SUCCESS : Absence.CHECK_FAILED);
             trial.observe(criterion.at(cluster.nodes()), measured, criterion.name());
         }
     }

@@ -30,9 +30,7 @@ import org.jspecify.annotations.Nullable;
 /** The runs of one protocol in one experiment with one seed, and the values that they yield. Used by one thread at a time. */
 final class Trial {
 
-    static final String CHECK_FAILED = "check failed";
     static final String NO_EFFECT = "fault had no effect";
-    static final String NO_SUCCESS = "no operation succeeded";
 
     final Contender contender;
     final long seed;
@@ -43,7 +41,7 @@ final class Trial {
 
     final Map<Criterion, Measured> values = new LinkedHashMap<>();
     /** The reason for each criterion that has no value. */
-    final Map<Criterion, String> absent = new LinkedHashMap<>();
+    final Map<Criterion, Absence> absent = new LinkedHashMap<>();
 
     final List<CapacityExperiment.Step> curve = new ArrayList<>();
     final List<String> notes = new ArrayList<>();
@@ -90,7 +88,7 @@ final class Trial {
             part.values.forEach((criterion, value) ->
                     values.merge(criterion, value.dividedBy(count), (sum, next) -> sum.combine(next, Double::sum)));
             part.absent.forEach((criterion, reason) ->
-                    absent.merge(criterion, reason, (first, later) -> later.equals(CHECK_FAILED) ? later : first));
+                    absent.merge(criterion, reason, Absence::or));
             runs.addAll(part.runs);
             caveats.putAll(part.caveats);
             staleness = staleness.plus(part.staleness);
@@ -129,6 +127,10 @@ final class Trial {
     }
 
     void put(Criterion criterion, @Nullable Number value, String whyAbsent) {
+        put(criterion, value, Absence.of(whyAbsent));
+    }
+
+    void put(Criterion criterion, @Nullable Number value, Absence whyAbsent) {
         if (value == null) {
             absent.put(criterion, whyAbsent);
         } else {
@@ -150,6 +152,10 @@ final class Trial {
     }
 
     void omit(List<Criterion> criteria, String reason) {
+        omit(criteria, Absence.of(reason));
+    }
+
+    void omit(List<Criterion> criteria, Absence reason) {
         criteria.forEach(criterion -> absent.put(criterion, reason));
     }
 }

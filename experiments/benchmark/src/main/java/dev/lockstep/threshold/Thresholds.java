@@ -58,6 +58,7 @@ public final class Thresholds {
     private final Map<RunKey, WindowWatch> prepared = new ConcurrentHashMap<>();
 
     private List<RunThreshold> latest = List.of();
+    private boolean isPartial;
 
     private record RunKey(Scenario scenario, long seed) {}
 
@@ -176,6 +177,23 @@ public final class Thresholds {
         if (result.held()) {
             thresholds.forEach(threshold -> threshold.add(result, extraMetrics, watch, run));
         }
+    }
+
+    /** Evaluates a run that the user has stopped. From then on, each outcome is marked as one so far. */
+    @Internal
+    public void addPartial(RunResult result, WindowWatch watch, String run) {
+        add(result, watch, run);
+        isPartial = true;
+    }
+
+    /** Returns whether a run was stopped, so that its rest could have changed any outcome. */
+    @Internal
+    public boolean isPartial() {
+        return isPartial;
+    }
+
+    private String outcomeOf(Threshold threshold) {
+        return (isPartial ? "so far " : "") + threshold.outcome();
     }
 
     /** Returns the outcomes in the run that was added last. */
@@ -410,7 +428,7 @@ public final class Thresholds {
     public List<ThresholdOutcome> outcomes() {
         return thresholds.stream()
                 .map(one -> new ThresholdOutcome(
-                        one.text(), one.isEvaluated() && one.isMet() && !one.isUndecided(), one.outcome()))
+                        one.text(), one.isEvaluated() && one.isMet() && !one.isUndecided(), outcomeOf(one)))
                 .toList();
     }
 
@@ -420,7 +438,7 @@ public final class Thresholds {
                 thresholds.stream().mapToInt(one -> one.text().length()).max().orElse(0);
         for (Threshold threshold : thresholds) {
             String padding = " ".repeat(width - threshold.text().length());
-            out.println("threshold    " + threshold.text() + padding + "  " + threshold.outcome());
+            out.println("threshold    " + threshold.text() + padding + "  " + outcomeOf(threshold));
             printBreaches(threshold, out);
         }
     }

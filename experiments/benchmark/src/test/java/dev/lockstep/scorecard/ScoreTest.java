@@ -43,7 +43,7 @@ class ScoreTest {
 
     @Test
     void aScoreThatLacksASeedHasNoRatio() {
-        Score partial = EMPTY.with(1, Measured.of(20)).without("no recovery");
+        Score partial = EMPTY.with(1, Measured.of(20)).without(Absence.of("no recovery"));
         assertThat(partial.isComplete()).isFalse();
         assertThat(partial.ratioTo(EMPTY.with(1, Measured.of(10)).with(2, Measured.of(100))))
                 .isNull();

@@ -6,9 +6,11 @@ import dev.lockstep.data.ExtendedObject;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.history.HistoryStore;
+import dev.lockstep.history.StoredPage;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.page.Banner;
+import dev.lockstep.page.Page;
 import dev.lockstep.recording.HistoryFiles;
 import dev.lockstep.recording.Recorder;
 import dev.lockstep.recording.SessionPlan;
@@ -327,8 +329,17 @@ public final class CommandSession {
     }
 
     /** Records the verdict of the command, which the run database cannot derive from its runs. */
-    void conclude(Outcome outcome) {
-        recorder.concluded(outcome.status().name(), outcome.findings());
+    public void conclude(Outcome outcome) {
+        recorder.concluded(outcome.verdict(), outcome.findings());
+    }
+
+    /** Stores the page of the outcome for {@code serve}. As with any failure of recording, the command continues without it. */
+    void recordPage(Supplier<Page> page) {
+        try {
+            recorder.page(() -> StoredPage.of(page.get()));
+        } catch (RuntimeException | OutOfMemoryError e) {
+            warn("the report of this session is not saved in the run database: " + e);
+        }
     }
 
     /** Returns the files of the run database, or empty if it is disabled. */

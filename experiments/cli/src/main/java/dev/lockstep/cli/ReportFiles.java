@@ -265,7 +265,7 @@ public final class ReportFiles {
     /**
      * Writes the pages, tables and figures of an outcome. {@link Exports} writes the figures that it records.
      *
-     * @param pageOf as for {@link #writePages}
+     * @param pageOf builds the page from the command line that reproduces it; called only for a file or the run database
      */
     public void write(Outcome outcome, Function<String, Page> pageOf) {
         verdicts = outcome.badVerdicts();
@@ -285,14 +285,13 @@ public final class ReportFiles {
                                 names -> edited(plot.isOverTime() ? outcome.timeline(names) : outcome.table(names)))));
     }
 
-    /**
-     * Writes each {@code --report} file that is a page.
-     *
-     * @param pageOf builds the page from the command line that reproduces it; called only if a page was requested
-     */
-    public void writePages(Function<String, Page> pageOf) {
+    /** Writes one page to the run database, and to each {@code --report} file that is a page. */
+    private void writePages(Function<String, Page> pageOf) {
         Supplier<Page> page = Suppliers.memoize(
                 () -> Origin.on(pageOf.apply(CommandLines.of(Arguments.again(session.arguments()))), revisions));
+        if (!session.isAbandoned()) {
+            session.recordPage(page);
+        }
         files().stream()
                 .filter(file -> !FrameFiles.isTable(file))
                 .forEach(file -> write("report       ", file, () -> PageFile.write(page.get(), file)));

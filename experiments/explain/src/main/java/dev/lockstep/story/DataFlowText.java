@@ -157,7 +157,10 @@ final class DataFlowText {
         List<ObservedEvent> described = graph.emittedBy(event.event()).stream()
                 .filter(emitted -> clause(emitted).isPresent())
                 .toList();
-        List<String> clauses = described.stream()
+        OtherKeys others = new OtherKeys(recording);
+        List<ObservedEvent> ofOwnKey =
+                described.stream().filter(emitted -> !others.concern(emitted)).toList();
+        List<String> clauses = (ofOwnKey.isEmpty() ? described : ofOwnKey).stream()
                 .sorted(Comparator.comparing(emitted -> !recording.isMajor(emitted) && !isRelated(emitted, -1)))
                 .limit(MAX_EMITTED)
                 .sorted(Comparator.comparingLong(ObservedEvent::number))

@@ -1,5 +1,6 @@
 package dev.lockstep.story;
 
+import org.jspecify.annotations.Nullable;
 import com.google.common.collect.Sets;
 import dev.lockstep.state.ContentText;
 import dev.lockstep.state.StateHistory;
@@ -19,6 +20,8 @@ import java.util.function.ToIntFunction;
  * @param focus the event of the violation, or the first of the slice
  * @param decisive the decisive event of a failure of whole servers, on which the page then opens; otherwise 0
  * @param slice the events of the causal slice, most relevant first
+ * @param key the key of a violation of linearizability, or null
+ * @param ofOtherKeys the events of the slice that concern only other keys
  * @param recorded the events after which the state is known
  * @param notes the protocol events of each recorded event
  * @param keyFields the paths of the fields that best summarize a node, best first
@@ -28,6 +31,8 @@ record DiagramState(
         long focus,
         long decisive,
         List<Long> slice,
+        @Nullable String key,
+        List<Long> ofOtherKeys,
         List<Origin> origins,
         List<Integer> nodes,
         List<Long> recorded,
@@ -65,12 +70,15 @@ record DiagramState(
         List<Variable> variables = state.variables().stream()
                 .map(variable -> variable(variable, strings))
                 .toList();
+        OtherKeys others = new OtherKeys(recording);
         return new DiagramState(
                 (recording.violation() == null || recording.failedAtEnd()) && !slice.isEmpty()
                         ? slice.get(0)
                         : recording.focusEvent(),
                 recording.timeline().map(DataTimeline::decisiveEvent).orElse(0L),
                 slice,
+                others.key(),
+                flow.slice().stream().filter(others::concern).map(Dispatch::event).toList(),
                 flow.origins().stream()
                         .map(origin -> new Origin(
                                 origin.value(),

@@ -1,5 +1,6 @@
 package dev.lockstep.story;
 
+import java.util.function.LongPredicate;
 import dev.lockstep.control.Decision;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.fault.Fault;
@@ -44,8 +45,11 @@ final class EventFormatter {
     private final Cluster cluster;
     private final Digests digests;
     private final DeviationText deviations;
+    private final LongPredicate isRead;
 
-    EventFormatter(Scenario scenario, Digests digests, DeviationLog log) {
+    /** Creates a formatter; {@code isRead} says of an operation's id whether it is known to be a read. */
+    EventFormatter(Scenario scenario, Digests digests, DeviationLog log, LongPredicate isRead) {
+        this.isRead = isRead;
         this.digests = digests;
         this.narrator = Protocols.named(scenario.protocol()).narrator();
         this.cluster = scenario.cluster();
@@ -205,12 +209,12 @@ final class EventFormatter {
                 false);
     }
 
-    private static String client(ClientEvent event) {
+    private String client(ClientEvent event) {
         String operation = "operation " + event.operationId();
         if (event instanceof ClientEvent.Invoked invoked) {
             return "invokes " + operation + ", " + shortened(invoked.operation());
         } else if (event instanceof ClientEvent.Succeeded succeeded) {
-            return "learns that " + operation + " " + outcome(succeeded.outcome());
+            return "learns that " + operation + " " + outcome(succeeded);
         } else if (event instanceof ClientEvent.Failed failed) {
             return "learns that " + operation + " failed: " + failed.reason();
         } else if (event instanceof ClientEvent.Abandoned abandoned) {
@@ -219,9 +223,11 @@ final class EventFormatter {
         throw new IllegalStateException("no description for " + event);
     }
 
-    private static String outcome(Outcome outcome) {
-        if (outcome.equals(Outcome.DONE)) {
-            return "completed with no value";
+    /** A write and a read of a missing key have the same outcome. */
+    private String outcome(ClientEvent.Succeeded succeeded) {
+        Outcome outcome = succeeded.outcome();
+        if (outcome.equals(Outcome.DONE) && !isRead.test(succeeded.operationId())) {
+            return "succeeded";
         }
         return (outcome.applied() ? "returned " : "was not applied and found ") + OperationText.value(outcome.value());
     }

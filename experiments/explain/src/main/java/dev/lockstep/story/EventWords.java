@@ -25,7 +25,7 @@ public final class EventWords {
     /** Like {@link #of(Scenario)}, with the digests and the Byzantine nodes of a run. */
     @Internal
     public static EventWords of(Scenario scenario, Digests digests, DeviationLog deviations) {
-        return new EventWords(new EventFormatter(scenario, digests, deviations));
+        return new EventWords(new EventFormatter(scenario, digests, deviations, _ -> false));
     }
 
     /** Describes a dispatched event with its content. */

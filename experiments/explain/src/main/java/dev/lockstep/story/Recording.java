@@ -1,5 +1,8 @@
 package dev.lockstep.story;
 
+import java.util.Set;
+import java.util.TreeSet;
+import dev.lockstep.protocol.ClientEvent;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
@@ -76,6 +79,7 @@ public final class Recording {
     private final Digests digests = Digests.of(() -> Iterables.concat(
             Lists.transform(graph().dispatches(), Dispatch::content),
             Lists.transform(graph().observed(), ObservedEvent::payload)));
+    private final Supplier<Set<Long>> reads = Suppliers.memoize(this::findReads);
     private final EventFormatter formatter;
     private @Nullable DataFlow dataFlow;
     private int diagramLogLines = DIAGRAM_LOG_LINES;
@@ -93,7 +97,7 @@ public final class Recording {
         this.progress = progress;
         this.cluster = run.scenario().cluster();
         this.groups = GroupIds.of(run.scenario().groups(), cluster);
-        this.formatter = new EventFormatter(run.scenario(), digests, recorder.deviations());
+        this.formatter = new EventFormatter(run.scenario(), digests, recorder.deviations(), id -> reads.get().contains(id));
     }
 
     /**
@@ -419,6 +423,18 @@ public final class Recording {
 
     private Optional<Stall> findStall() {
         return Stall.of(violation, scenario(), recorder.waits());
+    }
+
+    /** Returns the ids of the retained operations that are reads. */
+    private Set<Long> findReads() {
+        Set<Long> ids = new TreeSet<>();
+        for (ObservedEvent observed : Iterables.concat(recorder.notables().inOrder(), recorder.observedEvents())) {
+            if (observed.payload() instanceof ClientEvent.Invoked invoked
+                    && invoked.operation().isReadOnly()) {
+                ids.add(invoked.operationId());
+            }
+        }
+        return ids;
     }
 
     /** Returns the conflicting operations, if the violation is one of linearizability. */

@@ -63,7 +63,7 @@ final class SpaceTimeDiagram {
                 .replace("{policy}", hash(script))
                 .replace("{title}", escaped(recording.result().scenario()))
                 .replace("{subtitle}", escaped(subtitle(recording, data.window())))
-                .replace("{verdict}", verdict(recording))
+                .replace("{verdict}", verdict(recording) + cause(recording))
                 .replace(
                         "{heading}",
                         recording.violation() == null
@@ -142,6 +142,12 @@ final class SpaceTimeDiagram {
                 .map(conflict -> "violation of " + violation.invariant() + ": " + conflict.summary())
                 .orElse(violation.text());
         return "<p class=\"bad\">" + escaped(ContentText.truncated(text, MAX_TEXT_LENGTH)) + "</p>";
+    }
+
+    private static String cause(Recording recording) {
+        return StaleRead.of(recording)
+                .map(read -> "\n<p id=\"cause\">" + escaped(ContentText.truncated(read.text(), MAX_TEXT_LENGTH)) + "</p>")
+                .orElse("");
     }
 
     private static String story(Story story, boolean hasViolation, @Nullable Sentence decisive) {

@@ -113,27 +113,30 @@ async function search(view, text) {
   if (wanted === "") {
     return;
   }
-  const found = new Set(run.marks.filter((mark) => mark.event >= 0 && mark.text.toLowerCase().includes(wanted)).map((mark) => mark.event));
+  // The violation's key k1 is not found in k10, or where a write to another key only moves it within a table.
+  const isKey = wanted === run.state.key?.toLowerCase();
+  const pattern = new RegExp((isKey ? "(?<!\\w)" : "") + wanted.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&") + (isKey ? "(?!\\w)" : ""), "i");
+  const found = new Set(run.marks.filter((mark) => mark.event >= 0 && pattern.test(mark.text)).map((mark) => mark.event));
   for (const [number, notes] of Object.entries(run.state.notes)) {
-    if (notes.some((note) => note.toLowerCase().includes(wanted))) {
+    if (notes.some((note) => pattern.test(note))) {
       found.add(run.indexOf(Number(number)));
     }
   }
-  for (const [number, writes] of run.state.writesOf) {
-    if (writes.some((write) => write.text !== undefined && (write.variable.path + " " + write.text).toLowerCase().includes(wanted))) {
+  for (const [number, writes] of isKey ? [] : run.state.writesOf) {
+    if (writes.some((write) => write.text !== undefined && pattern.test(write.variable.path + " " + write.text))) {
       found.add(run.indexOf(number));
     }
   }
   found.add(run.indexOf(Number(/^#(\d+)$/.exec(wanted)?.[1])));
   found.delete(-1);
-  const named = run.kinds.map((kind) => kind.name.toLowerCase().includes(wanted));
+  const named = run.kinds.map((kind) => pattern.test(kind.name));
   for (let start = 0; start < run.count && found.size < 100000; start += run.block) {
     const texts = await run.textsAround(start);
     if (ticket !== view.ticket) {
       return;
     }
     texts.forEach((content, i) => {
-      if (named[run.kind[start + i]] || marksOf(run, start + i).includes(wanted) || content.toLowerCase().includes(wanted)) {
+      if (named[run.kind[start + i]] || marksOf(run, start + i).includes(wanted) || pattern.test(content)) {
         found.add(start + i);
       }
     });

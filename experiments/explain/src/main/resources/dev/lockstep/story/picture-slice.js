@@ -5,11 +5,13 @@ const FOLD_HEIGHT = 17;
 const TIME_WIDTH = 78;
 const UNFOLDED = 100;
 const MAX_ROWS = 1500;
+// The lowest level of detail, which also hides the events of other keys than the violation's.
+const KEY_STEPS = 30;
 
 /** Returns the events that the step buttons visit: the most relevant of the slice, and the senders of their messages. */
 function stepsOf(view) {
   const { run } = view;
-  const steps = run.slice.slice(0, run.state.decisive > 0 ? undefined : view.detail);
+  const steps = (view.detail === KEY_STEPS ? run.keySteps : run.slice).slice(0, run.state.decisive > 0 ? undefined : view.detail);
   return new Set([...steps, ...steps.filter((event) => isRemote(run, event) && !isFolded(run, event)).map((event) => run.cause[event]), ...view.unfolded].filter((event) => event >= 0));
 }
 

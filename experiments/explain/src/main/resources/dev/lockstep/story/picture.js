@@ -175,8 +175,8 @@ async function begin() {
   if (run.byzantine.length > 0) {
     annotateRestarts(run);
   }
-  // the messages of an application are TCP segments, so its events in the causal trace explain more; so do the rounds of a Byzantine failure
-  showTab(view, linked < 0 && (run.state.decisive > 0 || (run.violation && run.byzantine.length > 0) || (hasKinds(run) && run.replicas === run.nodes.length)) ? "summary" : "slice");
+  // a failure opens on its causal trace, and so does an application, whose messages are only TCP segments
+  showTab(view, linked < 0 && (run.violation || (hasKinds(run) && run.replicas === run.nodes.length)) ? "summary" : "slice");
   await view.select(opening ?? -1, linked >= 0);
   revealSelectedSentence();
   if (linked < 0) {

@@ -6,6 +6,7 @@ import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.NameOrder;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.node.Internal;
+import dev.lockstep.page.Page;
 import dev.lockstep.recording.HistoryFiles;
 import dev.lockstep.store.LockstepVersion;
 import java.io.PrintStream;
@@ -19,6 +20,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -132,9 +134,9 @@ public final class HistoryStore implements AutoCloseable {
                                     + " WHERE run IN (SELECT run FROM stored.run WHERE session = ?)",
                             session.session());
                 }
-                database.execute("DELETE FROM stored.verdict WHERE session = ?", session.session());
-                database.execute("DELETE FROM stored.run WHERE session = ?", session.session());
-                database.execute("DELETE FROM stored.session WHERE session = ?", session.session());
+                for (String table : List.of("verdict", "page", "run", "session")) {
+                    database.execute("DELETE FROM stored." + table + " WHERE session = ?", session.session());
+                }
             }
             database.execute(
                     "DELETE FROM stored.scenario WHERE scenario_hash NOT IN (SELECT scenario_hash FROM stored.run)");
@@ -147,10 +149,34 @@ public final class HistoryStore implements AutoCloseable {
         return new RunQueries(database).ofSession(session.session(), limit);
     }
 
-    /** Returns the first {@code limit} runs of one configuration in a session. */
+    /**
+     * Returns up to {@code limit} runs of a session, from the one with the number {@code from}.
+     *
+     * @param omitsPassed whether to leave out those that passed their checks and crossed no threshold
+     */
     @Internal
-    public List<RunRow> runs(SessionRow session, String scenarioHash, int limit) {
-        return new RunQueries(database).ofSetting(session.session(), scenarioHash, limit);
+    public List<RunRow> runs(SessionRow session, int from, boolean omitsPassed, int limit) {
+        return new RunQueries(database).ofSession(session.session(), from, omitsPassed, limit);
+    }
+
+    /**
+     * Returns the page of a session's outcome. It has none if it did not get that far, or is of an earlier release.
+     *
+     * @throws InvalidInputException if a later release has stored what this one cannot show
+     */
+    @Internal
+    public Optional<Page> page(SessionRow session) {
+        return database
+                .query(row -> row.getString(1), "SELECT content FROM stored.page WHERE session = ?", session.session())
+                .stream()
+                .findFirst()
+                .map(StoredPage::read);
+    }
+
+    /** Returns the ids of the sessions that have a {@link #page}. */
+    @Internal
+    public Set<String> sessionsWithPages() {
+        return Set.copyOf(database.query(row -> row.getString(1), "SELECT session FROM stored.page"));
     }
 
     /** Returns the thresholds of some runs of a session, by their ids. */
@@ -163,12 +189,6 @@ public final class HistoryStore implements AutoCloseable {
     @Internal
     public boolean isComplete() {
         return isComplete;
-    }
-
-    /** Returns the first {@code limit} configurations of a session. */
-    @Internal
-    public List<SettingRow> settings(SessionRow session, int limit) {
-        return new RunQueries(database).settings(session.session(), limit);
     }
 
     /**

@@ -1,12 +1,10 @@
 package dev.lockstep.history;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.google.common.base.Splitter;
 import com.google.common.collect.Streams;
 import dev.lockstep.check.Undecided;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.NameOrder;
-import dev.lockstep.measure.Availability;
 import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.recording.RunLine;
 import dev.lockstep.recording.RunOrigin;
@@ -16,7 +14,6 @@ import dev.lockstep.scenario.Verdict;
 import dev.lockstep.store.migration.OmittedFields;
 import dev.lockstep.store.migration.StoredRevision;
 import dev.lockstep.store.migration.StoredVerdicts;
-import dev.lockstep.sweep.RunFigures;
 import dev.lockstep.threshold.RunThreshold;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -24,7 +21,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -47,15 +43,10 @@ final class RunQueries {
         FROM wanted r ORDER BY number
         """;
 
-    private static final String SETTINGS = """
-            SELECT scenario_hash, arg_min(r.scenario, number) AS scenario, arg_min(parameters, number) AS parameters,
-                count(DISTINCT r.run) AS runs, count(DISTINCT r.run) FILTER (NOT held) AS failed,
-                count(DISTINCT r.run) FILTER (r.run IN (SELECT run FROM thresholds WHERE NOT met)) AS crossed,
-                string_agg(DISTINCT f.name, ' ') FILTER (held AND starts_with(f.name, ?)) AS bounds,
-                %s AS throughput, %s AS p50, %s AS p99, %s AS availability
-            FROM stored.run r LEFT JOIN stored.figure f USING (run)
-            WHERE session = ? GROUP BY scenario_hash ORDER BY min(number) LIMIT ?
-            """;
+    private static final String HAS_NOT_PASSED = """
+        (NOT held OR run IN (SELECT run FROM figures WHERE name IN ('%s', '%s'))
+            OR run IN (SELECT run FROM thresholds WHERE met IS NOT TRUE))
+        """.formatted(RunLine.UNDECIDED_CHECKS, RunLine.UNCHECKED);
 
     private final Database database;
 
@@ -74,45 +65,10 @@ final class RunQueries {
         return database.query(RunQueries::row, RUNS, session, limit);
     }
 
-    /** Returns the first runs of one configuration in a session. */
-    List<RunRow> ofSetting(String session, String scenarioHash, int limit) {
-        return database.query(
-                RunQueries::row,
-                RUNS.replace("session = ?", "session = ? AND scenario_hash = ?"),
-                session,
-                scenarioHash,
-                limit);
-    }
-
-    /** Returns the first configurations of a session, in order. */
-    List<SettingRow> settings(String session, int limit) {
-        return database.query(
-                row -> new SettingRow(
-                        row.getString("scenario_hash"),
-                        row.getString("scenario"),
-                        parameters(row.getString("parameters")),
-                        row.getLong("runs"),
-                        row.getLong("failed"),
-                        row.getLong("crossed"),
-                        SessionQueries.number(row, "throughput"),
-                        SessionQueries.number(row, "p50"),
-                        SessionQueries.number(row, "p99"),
-                        SessionQueries.number(row, "availability"),
-                        lowerBounds(row.getString("bounds"))),
-                String.format(
-                        Locale.ROOT,
-                        SETTINGS,
-                        mean(RunFigures.OPERATIONS_PER_SECOND),
-                        mean(RunFigures.LATENCY_P50),
-                        mean(RunFigures.LATENCY_P99),
-                        mean(Availability.FRACTION)),
-                RunLine.LOWER_BOUND,
-                session,
-                limit);
-    }
-
-    private static List<String> lowerBounds(@Nullable String marks) {
-        return marks == null ? List.of() : Splitter.on(' ').splitToList(marks.replace(RunLine.LOWER_BOUND, ""));
+    /** Like {@link #ofSession(String, int)}, from the run with a number, and optionally without those that passed. */
+    List<RunRow> ofSession(String session, int from, boolean omitsPassed, int limit) {
+        String condition = "session = ? AND number >= ?" + (omitsPassed ? " AND " + HAS_NOT_PASSED : "");
+        return database.query(RunQueries::row, RUNS.replace("session = ?", condition), session, from, limit);
     }
 
     /** Returns the thresholds of some runs of a session, by their ids. */
@@ -164,7 +120,8 @@ final class RunQueries {
         RunOrigin origin = origin(row.getString("origin"));
         OmittedFields.fillInResolved(
                 scenario, origin == null ? StoredRevision.ofResult(result) : origin.runtimeRevision());
-        return new StoredRunResult(run, scenario, result, thresholds, origin);
+        return new StoredRunResult(
+                run, scenario, result, verdict(result.deepCopy(), run.held(), run.figures()), thresholds, origin);
     }
 
     private static @Nullable RunOrigin origin(@Nullable String json) {
@@ -200,18 +157,7 @@ final class RunQueries {
     private static RunRow row(ResultSet row) throws SQLException {
         Map<String, Double> figures = figures(Objects.requireNonNullElse(row.getString("figures"), "{}"));
         JsonNode facts = LockstepMapper.json().readTree(Objects.requireNonNullElse(row.getString("facts"), "{}"));
-        // results from older versions lack this field
-        List<Undecided> undecided = Streams.stream(facts.path("undecided"))
-                .map(check -> LockstepMapper.json().bind(check, Undecided.class))
-                .toList();
-        boolean hasFailed = !row.getBoolean("held");
-        // a list shows the status, which no expectation changes
-        Verdict verdict = StoredVerdicts.verdict(facts, Expectations.DEFAULT)
-                .orElseGet(() -> Judge.ofStored(
-                        Expectations.DEFAULT,
-                        hasFailed,
-                        undecided.stream().map(Undecided::check).toList(),
-                        !figures.containsKey(RunLine.UNCHECKED)));
+        Verdict verdict = verdict(facts, row.getBoolean("held"), figures);
         return new RunRow(
                 row.getString("run"),
                 row.getString("clock"),
@@ -227,9 +173,26 @@ final class RunQueries {
                 SessionQueries.number(row, "cpu_seconds"),
                 Times.of(row, row.findColumn("finished_at")),
                 figures,
-                undecided,
+                undecided(facts),
                 verdict.status(),
                 verdict.subjects());
+    }
+
+    /** Pages and lists show the status, which no expectation changes. */
+    private static Verdict verdict(JsonNode result, boolean held, Map<String, Double> figures) {
+        return StoredVerdicts.verdict(result, Expectations.DEFAULT)
+                .orElseGet(() -> Judge.ofStored(
+                        Expectations.DEFAULT,
+                        !held,
+                        undecided(result).stream().map(Undecided::check).toList(),
+                        !figures.containsKey(RunLine.UNCHECKED)));
+    }
+
+    /** The results of early releases lack this field. */
+    private static List<Undecided> undecided(JsonNode result) {
+        return Streams.stream(result.path("undecided"))
+                .map(check -> LockstepMapper.json().bind(check, Undecided.class))
+                .toList();
     }
 
     private static Map<String, Double> figures(String json) {

@@ -4,6 +4,7 @@ import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.recording.RunLine;
 import dev.lockstep.recording.VerdictLine;
+import dev.lockstep.scenario.Conclusion;
 import dev.lockstep.scenario.real.ResourceValues;
 import dev.lockstep.sweep.RunFigures;
 import java.sql.ResultSet;
@@ -99,7 +100,10 @@ final class SessionQueries {
                     line == null
                             ? SessionVerdict.of(session)
                             : SessionVerdict.of(
-                                    session, line.status(), line.findings(), crossed.contains(session.session())));
+                                    session,
+                                    Conclusion.valueOf(line.status()),
+                                    line.findings(),
+                                    crossed.contains(session.session())));
         }
         return new SessionList(
                 sessions,

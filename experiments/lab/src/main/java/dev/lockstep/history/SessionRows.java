@@ -1,5 +1,6 @@
 package dev.lockstep.history;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.recording.EndLine;
@@ -117,6 +118,15 @@ final class SessionRows implements SpooledSession.Reader, AutoCloseable {
                 session,
                 line.status(),
                 String.join("\n", line.findings()));
+    }
+
+    @Override
+    public void page(JsonNode page) {
+        database.execute("DELETE FROM stored.page WHERE session = ?", session);
+        database.execute(
+                "INSERT INTO stored.page VALUES (?, ?)",
+                session,
+                LockstepMapper.json().write(page));
     }
 
     @Override

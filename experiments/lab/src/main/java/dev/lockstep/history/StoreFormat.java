@@ -79,6 +79,9 @@ final class StoreFormat {
         if (!tables.contains("stored.verdict")) {
             database.inTransaction(() -> database.execute(sql("schema-1-verdicts.sql")));
         }
+        if (!tables.contains("stored.page")) {
+            database.inTransaction(() -> database.execute(sql("schema-1-pages.sql")));
+        }
     }
 
     private static String sql(String resource) {

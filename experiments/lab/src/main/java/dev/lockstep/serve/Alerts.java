@@ -10,20 +10,20 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records an alert for each run that fails a check or crosses a threshold, and for each change of a windowed threshold
- * during a run. Posts it to the webhook, if any.
+ * Raises an alert for each run that fails a check or crosses a threshold, and for each change of a windowed threshold
+ * during a run. Posts it to the webhook, if any. A page shows one alert for each run, with all its reasons.
  */
 final class Alerts {
 
@@ -35,16 +35,34 @@ final class Alerts {
     private final Consumer<String> warnings;
     private final HttpClient client =
             HttpClient.newBuilder().connectTimeout(TIMEOUT).build();
-    private final Deque<Alert> newest = new ArrayDeque<>();
+    /** By job, oldest first. */
+    private final SequencedMap<String, Alert> shown = new LinkedHashMap<>();
+
     private final AtomicLong raised = new AtomicLong();
     private final AtomicLong undelivered = new AtomicLong();
 
     /**
      * An alert for one job.
      *
+     * @param session its id in the run database, or null if it is not recorded
      * @param recovered whether it reports that a windowed threshold is met again
      */
-    record Alert(String at, String job, String scenario, long seed, List<String> reasons, boolean recovered) {}
+    record Alert(
+            String at,
+            String job,
+            @Nullable String session,
+            String scenario,
+            long seed,
+            List<String> reasons,
+            boolean recovered) {
+
+        /** Returns one alert with the reasons of both. A recovery does not undo the crossing before it. */
+        Alert followedBy(Alert later) {
+            List<String> all =
+                    Stream.concat(reasons.stream(), later.reasons.stream()).toList();
+            return new Alert(later.at, job, session, scenario, seed, all, recovered && later.recovered);
+        }
+    }
 
     /**
      * Creates an empty alert log.
@@ -57,11 +75,13 @@ final class Alerts {
         this.warnings = warnings;
     }
 
-    /** Raises the alert of a job that has failed. */
+    /** Raises the alert of a job that has failed, unless its windowed thresholds have already raised all its reasons. */
     void raise(Job.View job) {
         List<String> reasons = new ArrayList<>(job.messages());
         reasons.addAll(job.alerts());
-        raise(job, reasons, false);
+        if (!reasons.isEmpty()) {
+            raise(job, reasons, false);
+        }
     }
 
     /** Raises an alert of a job that is running. */
@@ -74,15 +94,17 @@ final class Alerts {
         Alert alert = new Alert(
                 Instant.now().truncatedTo(ChronoUnit.SECONDS).toString(),
                 job.id(),
+                job.session(),
                 job.scenario(),
                 job.seed(),
                 reasons,
                 isRecovery);
         raised.addAndGet(isRecovery ? 0 : 1);
-        synchronized (newest) {
-            newest.addFirst(alert);
-            if (newest.size() > MAX_RETAINED) {
-                newest.removeLast();
+        synchronized (shown) {
+            Alert earlier = shown.get(job.id());
+            shown.putLast(job.id(), earlier == null ? alert : earlier.followedBy(alert));
+            if (shown.size() > MAX_RETAINED) {
+                shown.pollFirstEntry();
             }
         }
         if (webhook != null) {
@@ -120,10 +142,17 @@ final class Alerts {
         return cause.getMessage() == null ? "it cannot be reached" : cause.getMessage();
     }
 
-    /** Returns the most recent alerts, newest first. */
+    /** Returns the alerts of the most recent runs that are not dismissed, newest first. */
     List<Alert> newest() {
-        synchronized (newest) {
-            return List.copyOf(newest);
+        synchronized (shown) {
+            return List.copyOf(shown.sequencedValues().reversed());
+        }
+    }
+
+    /** Removes the alert of a job from the page, until the job raises another. */
+    void dismiss(String job) {
+        synchronized (shown) {
+            shown.remove(job);
         }
     }
 

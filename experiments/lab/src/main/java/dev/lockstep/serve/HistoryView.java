@@ -1,36 +1,30 @@
 package dev.lockstep.serve;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.history.StoredPage;
+import com.google.common.collect.Lists;
 import dev.lockstep.data.InvalidInputException;
-import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.history.HistoryFilter;
 import dev.lockstep.history.HistoryStore;
 import dev.lockstep.history.RunRow;
 import dev.lockstep.history.SessionList;
 import dev.lockstep.history.SessionRow;
+import dev.lockstep.history.SessionVerdict;
 import dev.lockstep.history.StoredRunResult;
-import dev.lockstep.history.report.StoredMetrics;
+import dev.lockstep.history.report.HistoryReport;
+import dev.lockstep.history.report.RunComparison;
+import dev.lockstep.history.report.SessionReport;
 import dev.lockstep.history.report.StoredRunPage;
-import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.page.Page;
-import dev.lockstep.protocol.AdministrativeAction;
-import dev.lockstep.protocol.LowerBound;
+import dev.lockstep.page.Table;
 import dev.lockstep.recording.HistoryFiles;
-import dev.lockstep.report.RunPage;
-import dev.lockstep.scenario.Expectations;
-import dev.lockstep.scenario.Protocols;
-import dev.lockstep.scenario.RealResult;
-import dev.lockstep.scenario.RunResult;
-import dev.lockstep.scenario.Scenario;
-import dev.lockstep.store.migration.MissingCollections;
-import dev.lockstep.store.migration.StoredVerdicts;
-import dev.lockstep.study.real.RealPage;
-import dev.lockstep.threshold.Thresholds;
+import dev.lockstep.results.FrameText;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +36,6 @@ final class HistoryView {
 
     private static final int MAX_SESSIONS = 500;
     private static final int MAX_RUNS = 500;
-    private static final int MAX_SETTINGS = 2_000;
     private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(3);
     private static final int UNAVAILABLE = 503;
     private static final int NOT_FOUND = 404;
@@ -53,100 +46,118 @@ final class HistoryView {
         this.files = files;
     }
 
-    /** Returns the most recent sessions, with the median latency of those that have a p99. */
-    JsonNode sessions() {
+    /**
+     * The most recent sessions.
+     *
+     * @param table a row for each
+     * @param reports the ids of those that have a stored page
+     */
+    record Sessions(List<SessionRow> sessions, Map<String, SessionVerdict> verdicts, JsonNode table, Set<String> reports) {
+
+        static Sessions of(SessionList list, Map<String, Number> medians, Set<String> reports) {
+            return new Sessions(list.sessions(), list.verdicts(), StoredPage.of(HistoryReport.withMedians(list, medians)), reports);
+        }
+    }
+
+    /**
+     * Some runs of a session.
+     *
+     * @param runs their ids
+     * @param table a row for each
+     * @param next the number of the first run that did not fit, or null
+     */
+    record Runs(
+            SessionRow session,
+            SessionVerdict verdict,
+            boolean hasReport,
+            List<String> runs,
+            JsonNode table,
+            @Nullable Integer next) {}
+
+    Sessions sessions() {
         if (files == null) {
-            return withMedians(new SessionList(List.of()), Map.of());
+            return Sessions.of(new SessionList(List.of()), Map.of(), Set.of());
         }
         return withStore(store -> {
             List<SessionRow> sessions = store.sessions(HistoryFilter.ALL, MAX_SESSIONS);
-            return withMedians(store.list(sessions), store.medians(sessions));
+            return Sessions.of(store.list(sessions), store.medians(sessions), store.sessionsWithPages());
         });
     }
 
-    private static JsonNode withMedians(SessionList list, Map<String, Number> medians) {
-        ObjectNode response = (ObjectNode) LockstepMapper.json().toTree(list);
-        ObjectNode byId = response.putObject("medians");
-        medians.forEach((id, median) -> byId.putObject(id)
-                .put("millis", median.doubleValue())
-                .put("isLowerBound", median instanceof LowerBound));
-        return response;
-    }
-
-    /**
-     * Returns a session with its configurations and its first runs. A non-null {@code setting} limits the runs to that
-     * configuration.
-     */
-    Map<String, Object> session(String id, @Nullable String setting) {
+    /** Returns the runs of a session from the one with a number, optionally without those that passed. */
+    Runs runs(String id, int from, boolean omitsPassed) {
         return withStore(store -> {
             SessionRow session = store.session(id);
-            Map<String, Object> response = new LinkedHashMap<>();
-            response.put("session", session);
-            SessionList list = store.list(List.of(session));
-            response.put("verdict", list.verdictOf(session));
-            response.put("invalidTimings", list.invalidTimings());
-            response.put("settings", store.settings(session, MAX_SETTINGS));
-            List<RunRow> runs =
-                    setting == null ? store.runs(session, MAX_RUNS) : store.runs(session, setting, MAX_RUNS);
-            response.put("runs", runs);
-            response.put("thresholds", store.thresholds(session, runs));
-            return response;
+            SessionVerdict verdict = verdictOf(session, store);
+            List<RunRow> found = store.runs(session, from, omitsPassed, MAX_RUNS + 1);
+            List<RunRow> runs = found.subList(0, Math.min(found.size(), MAX_RUNS));
+            SessionReport report = new SessionReport(session, runs, verdict, store.thresholds(session, runs), null);
+            return new Runs(
+                    session,
+                    verdict,
+                    store.sessionsWithPages().contains(session.session()),
+                    Lists.transform(runs, RunRow::run),
+                    StoredPage.of(FrameText.table(report.table()).toTable()),
+                    found.size() > MAX_RUNS ? numberOf(found.getLast().run()) : null);
         });
     }
 
-    /** Returns a run's metrics and its throughput over time. */
-    Map<String, Object> run(String id) {
-        StoredRunResult stored = stored(id);
-        Map<String, Object> response = new LinkedHashMap<>();
-        response.put("run", stored.run());
-        response.put("succeededPerSecond", stored.result().path("succeededPerSecond"));
-        response.put("latency", stored.result().path("latency"));
-        response.put("scenario", stored.scenario());
-        response.put("labels", StoredMetrics.labels(stored));
-        response.put("headlines", StoredMetrics.headlines(stored));
-        response.put("spreadsItems", MetricRegistry.ofStored(stored.scenario()).spreadsItems());
-        response.put("values", StoredMetrics.values(stored));
-        response.put("thresholds", stored.thresholds());
-        return response;
+    /** Returns the page that a session has stored. */
+    Page sessionReport(String id) {
+        return withStore(store -> storedPage(store.session(id), store))
+                .orElseThrow(() -> new HttpStatusException(
+                        NOT_FOUND,
+                        "session=" + id + " has no report, because it has not finished or is of an earlier release."
+                                + " Each of its runs has one"));
     }
 
-    /** Returns the report page for a simulated or real-thread run. */
-    Page report(String id) {
-        StoredRunResult stored = stored(id);
-        RunRow run = stored.run();
-        try {
-            SessionList list =
-                    withStore(store -> store.list(List.of(store.session(id.substring(0, id.lastIndexOf('/'))))));
-            SessionRow session = list.sessions().get(0);
-            return StoredRunPage.of(
-                    stored,
-                    session,
-                    list.verdictOf(session),
-                    scenario -> run.clock().equals("virtual")
-                            ? RunPage.of(
-                                    scenario, bind(stored.result(), RunResult.class, scenario), Thresholds.none(), "")
-                            : RealPage.ofStored(scenario, bind(stored.result(), RealResult.class, scenario), ""));
-        } catch (IllegalArgumentException e) {
-            throw new HttpStatusException(
-                    NOT_FOUND, "run=" + id + " cannot be shown by this version: " + e.getMessage());
-        }
+    /** Returns the page of a simulated or real run. */
+    Page runReport(String id) {
+        return withStore(store -> {
+            StoredRunResult stored = stored(id, store);
+            SessionRow session = store.session(sessionOf(id));
+            Optional<Page> ofSession = isOneRun(session) ? storedPage(session, store) : Optional.empty();
+            try {
+                return ofSession.orElseGet(() -> StoredRunPage.of(stored, session, verdictOf(session, store)));
+            } catch (IllegalArgumentException e) {
+                throw new HttpStatusException(
+                        NOT_FOUND, "run=" + id + " cannot be shown by this version: " + e.getMessage());
+            }
+        });
     }
 
-    /**
-     * Binds a stored result. Missing collections, which an older version lacked or the database omitted for size,
-     * become empty.
-     */
-    private static <R extends Record> R bind(JsonNode result, Class<R> type, Scenario scenario) {
-        ObjectNode whole = result.deepCopy();
-        MissingCollections.addTo(whole, type);
-        StoredVerdicts.typeResult(whole, Expectations.of(scenario.checks()));
-        Class<?> actions = Protocols.named(scenario.protocol()).actions();
-        return LockstepMapper.json().bind(whole, type, AdministrativeAction.class, actions);
+    /** Returns the page that compares two runs. */
+    Page comparison(String first, String other) {
+        return withStore(store -> new RunComparison(stored(first, store), stored(other, store)))
+                .page();
     }
 
-    private StoredRunResult stored(String id) {
-        return withStore(store -> store.run(id))
-                .orElseThrow(() -> new HttpStatusException(NOT_FOUND, "run=" + id + " is unknown"));
+    /** Returns the id of the session in the id of a run. */
+    static String sessionOf(String run) {
+        return run.substring(0, Math.max(0, run.lastIndexOf('/')));
+    }
+
+    private static Integer numberOf(String run) {
+        return Integer.valueOf(run.substring(run.lastIndexOf('/') + 1));
+    }
+
+    private static Optional<Page> storedPage(SessionRow session, HistoryStore store) {
+        Optional<StoredRunResult> only = isOneRun(session) ? store.run(session.session() + "/0") : Optional.empty();
+        return store.page(session)
+                .map(page -> only.map(run -> StoredRunPage.repeating(page, run, session))
+                        .orElse(page));
+    }
+
+    private static boolean isOneRun(SessionRow session) {
+        return session.kind().equals("run") && session.runs() == 1 && Objects.equals(session.runsPlanned(), 1);
+    }
+
+    private static SessionVerdict verdictOf(SessionRow session, HistoryStore store) {
+        return store.list(List.of(session)).verdictOf(session);
+    }
+
+    private static StoredRunResult stored(String id, HistoryStore store) {
+        return store.run(id).orElseThrow(() -> new HttpStatusException(NOT_FOUND, "run=" + id + " is unknown"));
     }
 
     /** Opens the database and runs one query. Synchronized, because only one thread of one process may have it open. */

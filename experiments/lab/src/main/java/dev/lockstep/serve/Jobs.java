@@ -5,6 +5,7 @@ import dev.lockstep.recording.HistoryFiles;
 import dev.lockstep.recording.Recorder;
 import dev.lockstep.recording.SessionPlan;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.store.ShellWords;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -88,6 +89,7 @@ final class Jobs implements AutoCloseable {
                 history == null
                         ? Recorder.none()
                         : Recorder.begin(history, plan, warnings).loading(plugIns()),
+                "lockstep " + ShellWords.join(plan.command()),
                 alert -> alerts.raise(job.view(Integer.MAX_VALUE), alert));
         Job.View view = job.view(Integer.MAX_VALUE);
         if (view.state() == Job.State.FAILED) {

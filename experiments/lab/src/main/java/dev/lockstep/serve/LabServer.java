@@ -11,7 +11,6 @@ import dev.lockstep.data.FileConfinement;
 import dev.lockstep.data.HeapLimit;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
-import dev.lockstep.page.Page;
 import dev.lockstep.recording.HistoryFiles;
 import dev.lockstep.scenario.settings.ScenarioSchema;
 import dev.lockstep.store.LockstepVersion;
@@ -38,9 +37,6 @@ public final class LabServer implements AutoCloseable {
 
     private static final String HTML_POLICY = "default-src 'none'; script-src 'self'; style-src 'self' 'unsafe-inline';"
             + " connect-src 'self'; img-src 'self' data:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
-    /** A report has its own policy, which allows its own scripts only. */
-    private static final String REPORT_POLICY = "frame-ancestors 'none'";
-
     private static final int THREADS = 8;
     private static final int NOT_FOUND = 404;
     private static final int WRONG_METHOD = 405;
@@ -177,7 +173,7 @@ public final class LabServer implements AutoCloseable {
         Map<String, String> query = query(exchange.getRequestURI().getRawQuery());
         boolean isPost = exchange.getRequestMethod().equals("POST");
         return switch (path) {
-            case "/api/check", "/api/start", "/api/stop" -> {
+            case "/api/check", "/api/start", "/api/stop", "/api/dismiss" -> {
                 if (!isPost) {
                     throw new HttpStatusException(WRONG_METHOD, path + " accepts only POST");
                 }
@@ -195,16 +191,19 @@ public final class LabServer implements AutoCloseable {
     /** Handles a read-only request. */
     private Response handleGet(String path, Map<String, String> query) {
         return switch (path) {
-            case "/" -> Response.page(resource("index.html").replace("TOKEN", token()), HTML_POLICY);
+            case "/" -> Response.page(200, resource("index.html").replace("TOKEN", token()), HTML_POLICY);
             case "/lab.js" -> Response.text("text/javascript; charset=utf-8", resource("lab.js"));
             case "/lab.css" -> Response.text("text/css; charset=utf-8", PageFile.style() + resource("lab.css"));
             case "/echarts.js" -> Response.text("text/javascript; charset=utf-8", PageFile.chartScript());
             case "/metrics" -> Response.text(PrometheusText.TYPE, Metrics.of(jobs, alerts));
-            case "/report" -> Response.page(report(required(query, "run")), REPORT_POLICY);
+            case "/report" -> new ReportPages(jobs, history).of(query);
             case "/api/about" -> Response.json(Map.of("version", LockstepVersion.current()));
             case "/api/sessions" -> Response.json(history.sessions());
-            case "/api/session" -> Response.json(history.session(required(query, "id"), query.get("setting")));
-            case "/api/run" -> Response.json(history.run(required(query, "id")));
+            case "/api/session" ->
+                Response.json(history.runs(
+                        required(query, "id"),
+                        number(query.getOrDefault("from", "0")),
+                        query.containsKey("notPassed")));
             case "/api/scenarios" -> Response.json(Map.of("scenarios", ScenarioForm.scenarios(hasPlugIns)));
             case "/api/fields" ->
                 Response.json(ScenarioForm.fields(required(query, "scenario"), query.get("protocol"), choices.get()));
@@ -221,7 +220,10 @@ public final class LabServer implements AutoCloseable {
     }
 
     private Response handlePost(String path, String body) {
-        if (path.equals("/api/stop")) {
+        if (path.equals("/api/dismiss")) {
+            alerts.dismiss(LockstepMapper.json().readTree(body).path("id").asText());
+            return Response.json(Map.of("alerts", alerts.newest()));
+        } else if (path.equals("/api/stop")) {
             Job job = job(LockstepMapper.json().readTree(body).path("id").asText());
             job.stop();
             return Response.json(job.view(Integer.MAX_VALUE));
@@ -229,7 +231,8 @@ public final class LabServer implements AutoCloseable {
         ScenarioForm.RunRequest request = LockstepMapper.json().read(body, ScenarioForm.RunRequest.class);
         ScenarioForm.Checked checked = FileConfinement.call(Jobs.DIRECTORY, () -> ScenarioForm.check(request));
         if (path.equals("/api/check")) {
-            return Response.json(Map.of("mistakes", checked.mistakes(), "values", checked.values()));
+            return Response.json(
+                    Map.of("mistakes", checked.mistakes(), "values", checked.values(), "remarks", checked.remarks()));
         }
         if (!checked.mistakes().isEmpty() || checked.scenario() == null) {
             return Response.json(INVALID, Map.of("mistakes", checked.mistakes()));
@@ -251,16 +254,7 @@ public final class LabServer implements AutoCloseable {
         return jobs.find(id).orElseThrow(() -> new HttpStatusException(NOT_FOUND, "run=" + id + " is not in progress"));
     }
 
-    private String report(String run) {
-        String back = "<nav><ul><li><a href=\"/\">All runs</a></li></ul></nav>\n";
-        Page page = jobs.all().stream()
-                .flatMap(job -> job.partialReport(run).stream())
-                .findFirst()
-                .orElseGet(() -> history.report(run));
-        return PageFile.html(page).replaceFirst("<body>\n", "<body>\n" + back);
-    }
-
-    private static String required(Map<String, String> query, String name) {
+    static String required(Map<String, String> query, String name) {
         String value = query.get(name);
         if (value == null || value.isBlank()) {
             throw new HttpStatusException(INVALID, name + " is missing");

@@ -4,18 +4,21 @@ import static dev.lockstep.node.TimeUnits.NANOS_PER_MILLI;
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
 import dev.lockstep.host.Observer;
-import dev.lockstep.measure.LatencySummary;
 import dev.lockstep.measure.PendingOperations;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ClientEvent;
-import dev.lockstep.scenario.RunResult;
-import dev.lockstep.scenario.WindowResult;
 import java.util.List;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /** Measures client throughput and latency per interval. Confined to the thread that executes the run. */
 final class LiveMetrics implements Observer {
+
+    private static final long MIN_LENGTH_NANOS = 1_000_000_000L;
+    private static final int INTERVALS_IN_PAST = 20;
+
+    /** Twice the number of times that a run reports its progress. */
+    private static final int MAX_REPORTS = 400;
 
     private final PendingOperations pending = new PendingOperations();
     private final Histogram latencies = new Histogram(3);
@@ -30,15 +33,13 @@ final class LiveMetrics implements Observer {
      * @param p50Millis the median latency, or null if no operation succeeded
      * @param p99Millis the 99th percentile latency, or null if no operation succeeded
      * @param unsuccessful the number of operations that failed or were abandoned
-     * @param lowerBounds the metrics of a finished run whose true value is higher
      */
     record Interval(
             double untilSeconds,
             double operationsPerSecond,
             @Nullable Double p50Millis,
             @Nullable Double p99Millis,
-            long unsuccessful,
-            List<String> lowerBounds) {}
+            long unsuccessful) {}
 
     @Override
     public List<Class<? extends ProtocolEvent>> interests() {
@@ -59,21 +60,21 @@ final class LiveMetrics implements Observer {
         }
     }
 
-    /** Summarizes the measurement window of a finished run as a single interval. */
-    static Interval total(RunResult result) {
-        WindowResult window = result.window();
-        LatencySummary latency =
-                window == null ? result.wholeRunLatency() : window.requests().latency();
-        boolean hasLatency = latency.count() > 0;
-        return new Interval(
-                result.virtualSeconds(),
-                window == null
-                        ? result.wholeRunOperationsPerSecond()
-                        : window.requests().operationsPerSecond(),
-                hasLatency ? latency.p50Millis() : null,
-                hasLatency ? latency.p99Millis() : null,
-                result.operations().failed() + result.operations().abandoned(),
-                result.lowerBounds());
+    /**
+     * Returns whether the current interval should end. Intervals grow with the time that has passed, so that a very long run has a chart from
+     * its first seconds.
+     */
+    boolean isDue(long nowNanos) {
+        return nowNanos - sinceNanos >= lengthNanos(nowNanos);
+    }
+
+    /** Returns whether the current interval is too short to have a rate, as the rest before a stop or the end of a slice can be. */
+    boolean isTooShort(long nowNanos, long endNanos) {
+        return nowNanos - sinceNanos < Math.min(lengthNanos(nowNanos) / 2, endNanos / MAX_REPORTS);
+    }
+
+    private static long lengthNanos(long nowNanos) {
+        return Math.max(MIN_LENGTH_NANOS, nowNanos / INTERVALS_IN_PAST);
     }
 
     /** Returns the metrics since the previous call, and starts a new interval. */
@@ -84,8 +85,7 @@ final class LiveMetrics implements Observer {
                 nowNanos == sinceNanos ? 0 : count * NANOS_PER_SECOND / (nowNanos - sinceNanos),
                 count == 0 ? null : latencies.getValueAtPercentile(50) / NANOS_PER_MILLI,
                 count == 0 ? null : latencies.getValueAtPercentile(99) / NANOS_PER_MILLI,
-                unsuccessful,
-                List.of());
+                unsuccessful);
         latencies.reset();
         unsuccessful = 0;
         sinceNanos = nowNanos;

@@ -34,8 +34,8 @@ record Response(int status, String type, byte[] body, String policy) {
         return new Response(200, type, bytes(text), NOTHING);
     }
 
-    static Response page(String html, String policy) {
-        return new Response(200, "text/html; charset=utf-8", bytes(html), policy);
+    static Response page(int status, String html, String policy) {
+        return new Response(status, "text/html; charset=utf-8", bytes(html), policy);
     }
 
     private static byte[] bytes(String text) {

@@ -1,9 +1,12 @@
 package dev.lockstep.serve;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.common.collect.Maps;
+import com.google.common.collect.Streams;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.TextFiles;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.protocol.Protocol;
@@ -27,8 +30,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +49,7 @@ final class ScenarioForm {
     /** Longer lists, such as traces, are not shown as form fields. */
     private static final int MAX_ITEMS = 20;
 
+    private static final Pattern WORD = Pattern.compile("\\w[\\w.-]*");
     private static final Pattern LINE = Pattern.compile(", line \\d+(?=:)");
 
     private static final Pattern LATENCY_ERROR = Pattern.compile("(network\\.latency=[^{]*?) must .*shiftedLogNormal");
@@ -109,7 +115,15 @@ final class ScenarioForm {
             long seed,
             Thresholds thresholds,
             List<FieldError> mistakes,
-            Map<String, String> values) {}
+            Map<String, String> values) {
+
+        /** Returns the remarks on edited fields that are valid, by path. */
+        Map<String, String> remarks() {
+            Map<String, String> remarks = FieldAdvice.remarks(request.fields());
+            mistakes.forEach(mistake -> remarks.remove(mistake.field()));
+            return remarks;
+        }
+    }
 
     /**
      * An entry of the list. Without client load, a run has no throughput or latency to chart.
@@ -221,8 +235,23 @@ final class ScenarioForm {
                 addFields(path + "." + item, node.get(item), fields);
             }
         } else if (node.size() <= MAX_ITEMS) {
-            fields.put(path, node.isNull() ? "" : node.isValueNode() ? node.asText() : node.toString());
+            fields.put(path, node.isNull() ? "" : node.isValueNode() ? node.asText() : inYaml(node));
         }
+    }
+
+    /** Formats a composite value as the manual writes it, such as {@code {uniform: {min: 5ms, max: 15ms}}}. */
+    private static String inYaml(JsonNode node) {
+        if (node.isObject()) {
+            return node.properties().stream()
+                    .map(field -> inYaml(TextNode.valueOf(field.getKey())) + ": " + inYaml(field.getValue()))
+                    .collect(Collectors.joining(", ", "{", "}"));
+        } else if (node.isArray()) {
+            return Streams.stream(node).map(ScenarioForm::inYaml).collect(Collectors.joining(", ", "[", "]"));
+        }
+        boolean needsNoQuotes = node.isTextual()
+                && WORD.matcher(node.textValue()).matches()
+                && LockstepMapper.yaml().write(node).strip().equals(node.textValue());
+        return needsNoQuotes ? node.textValue() : node.toString();
     }
 
     /** Validates a request and attributes each error to its field. */
@@ -297,12 +326,28 @@ final class ScenarioForm {
                 FieldError mistake = files.isEmpty()
                         ? new FieldError(fieldOf(message, left).orElse(""), shown(message))
                         : withoutFileContents(base, left, message, files);
-                mistakes.add(mistake);
+                mistakes.add(files.isEmpty() ? withAdvice(mistake, base, request) : mistake);
                 if (left.remove(mistake.field()) == null) {
                     return null;
                 }
             }
         }
+    }
+
+    private static FieldError withAdvice(FieldError mistake, ScenarioTree base, RunRequest request) {
+        String field = mistake.field();
+        Predicate<String> isValid = value -> {
+            try {
+                var _ = bind(base, Map.of(field, value), new ArrayList<>());
+                return true;
+            } catch (InvalidInputException _) {
+                return false;
+            }
+        };
+        String value = request.fields().getOrDefault(field, "").strip();
+        return FieldAdvice.onCommas(request.scenario(), ShortFields.shortened(field), value, isValid)
+                .map(advice -> new FieldError(field, advice))
+                .orElse(mistake);
     }
 
     /** Names a field as the form does, and replaces a list of all distributions, which would hide what most users want. */

@@ -24,7 +24,7 @@ function h(tag, properties, ...children) {
     else if (name === "value" || name === "checked" || name === "disabled" || name === "hidden") element[name] = value;
     else if (value !== null && value !== undefined && value !== false) element.setAttribute(name, value);
   }
-  element.append(...children.flat().filter(child => child !== null && child !== undefined));
+  element.append(...children.flat(2).filter(child => child !== null && child !== undefined));
   return element;
 }
 
@@ -63,16 +63,13 @@ function saveDraft() {
   try { sessionStorage.setItem("draft", JSON.stringify(draft)); } catch (unavailable) { /* keep it in memory */ }
 }
 
-const number = (value, digits = 2) => value === null || value === undefined ? "" :
-  digits > 0 && Math.abs(value) < 10 ** -digits ? String(Number(Number(value).toPrecision(3))) :
-  Number(value).toLocaleString("en-US", {maximumFractionDigits: Math.abs(value) >= 1000 ? 0 : digits});
+// The server words every number and verdict. This script only lays them out.
 const isActive = job => ["WAITING", "RUNNING"].includes(job.state);
-const stateText = job => ["HELD", "UNDECIDED"].includes(job.state) ? job.verdict || "not checked" : job.state.toLowerCase();
-const stateTone = job => job.state === "FAILED" ? "bad" : isActive(job) ? "" : job.state === "HELD" && job.status === "PASSED" ? "good" : "warning";
 const minute = time => time.slice(0, 16).replace("T", " ");
 const link = (href, text) => h("a", {href}, text);
 const sessionLink = id => "#/session/" + encodeURIComponent(id);
-const reportLink = run => "/report?run=" + encodeURIComponent(run) + "&token=" + token;
+const withToken = address => address + "&token=" + token;
+const reportLink = query => withToken("/report?" + new URLSearchParams(query));
 
 function table(columns, rows) {
   const cells = (row, tag) => row.map((cell, index) => h(tag, {
@@ -90,28 +87,23 @@ function facts(values) {
 }
 
 const toned = ({text, tone}) => h("span", {class: tone.toLowerCase()}, text);
-const above = (isBound, text) => isBound && text ? "above " + text : text;
 
-function withTimings(verdict, areInvalid) {
-  return areInvalid ? h("span", {}, verdict, ", ", h("span", {class: "warning"}, "invalid timings")) : verdict;
+// Returns a table of the server. `row` may change the cells of each row, by header, and `columns` selects and orders them.
+function served({columns: all, rows}, columns, row) {
+  const shown = columns.map(column => ({...column, figure: all.find(one => one.header === column.name)?.isFigures}));
+  return table(shown, rows.map((cells, index) => row(Object.fromEntries(cells.map((cell, at) => [all[at].header, toned(cell)])), index))
+    .filter(Boolean).map(cells => shown.map(column => cells[column.name] ?? "")));
 }
 
-function runOutcome(run, thresholds) {
-  return withTimings(withThresholds(run, thresholds), run.figures["resources.invalid_timings"] > 0);
-}
+const optional = (...names) => names.map(name => ({name, optional: true}));
 
-function withThresholds(run, {text, tone}) {
-  const checks = runVerdict(run);
-  if (!run.held || text === "" || tone === "GOOD") return checks;
-  const passed = checks.className === "good";
-  return h("span", {}, passed ? "checks passed" : checks, ", ", toned({text: tone === "BAD" ? text : "thresholds " + text, tone}));
-}
-
-function runVerdict(run) {
-  if (!run.held) return h("span", {class: "bad"}, run.violation || "failed");
-  if (run.status === "UNDECIDED") return h("span", {class: "warning"}, "undecided");
-  return run.status === "NOT_RUN" ? h("span", {class: "warning"}, "not checked") : h("span", {class: "good"}, "passed");
-}
+// The blocks with which a report begins. The report has the others too.
+const BLOCKS = {
+  Banner: ({tone, text}) => h("p", {class: "verdict " + tone.toLowerCase()}, text),
+  Prose: ({text}) => h("p", {class: "prose"}, text),
+  Table: block => served(block, block.columns.map(column => ({name: column.header})), cells => cells),
+  Headlines: ({items}) => h("dl", {class: "headlines"}, items.map(item => h("div", {}, h("dt", {}, item.label), h("dd", {}, item.value), h("dd", {}, item.note))))
+};
 
 // ---- selecting two runs to compare
 
@@ -136,11 +128,17 @@ function showChosen() {
   chosenBar.replaceChildren(
     h("span", {}, chosen.size === 1 ? "Choose a second run to compare with " + chosen.get(keys[0]) : [...chosen.values()].join("  |  ")),
     h("button", {class: "main", disabled: chosen.size < 2,
-      onclick: () => { chosen.clear(); location.hash = "#/compare/" + keys.map(encodeURIComponent).join("/"); }}, "Compare"),
-    h("button", {onclick: () => { chosen.clear(); showChosen(); document.querySelectorAll("input[data-key]").forEach(box => { box.checked = false; }); }}, "Clear"));
+      onclick: () => { clearChosen(); location.href = reportLink({run: keys[0], with: keys[1]}); }}, "Compare"),
+    h("button", {onclick: clearChosen}, "Clear"));
 }
 
-// ---- charts
+function clearChosen() {
+  chosen.clear();
+  showChosen();
+  document.querySelectorAll("input[data-key]").forEach(box => { box.checked = false; });
+}
+
+// ---- the charts of a run in progress
 
 function charts(container) {
   const all = [];
@@ -150,7 +148,7 @@ function charts(container) {
   scheme.addEventListener("change", paint);
   window.addEventListener("resize", fit);
   return {
-    add(title, unit, axis) {
+    add(title, unit) {
       const plot = h("div", {class: "plot", role: "img", "aria-label": title});
       container.append(h("figure", {}, h("figcaption", {}, title), plot));
       const chart = {
@@ -162,10 +160,10 @@ function charts(container) {
             animation: false, color: [color("--accent"), "#d55e00", "#009e73"],
             grid: {left: 12, right: 20, top: 36, bottom: 28, containLabel: true},
             legend: {top: 0, textStyle: {color: color("--ink")}},
-            tooltip: {trigger: "axis", renderMode: "richText", valueFormatter: value => number(value) + " " + unit},
-            xAxis: {type: axis.categories ? "category" : "value", data: axis.categories, name: axis.name, nameLocation: "middle", nameGap: 24,
-              max: axis.max, axisLabel: {color: color("--faint")}, nameTextStyle: {color: color("--faint")}, splitLine: {show: false}},
-            yAxis: {type: axis.log ? "log" : "value", name: unit, axisLabel: {color: color("--faint")}, nameTextStyle: {color: color("--faint")},
+            tooltip: {trigger: "axis", renderMode: "richText", valueFormatter: value => value?.toPrecision(4) + " " + unit},
+            xAxis: {type: "value", name: "virtual seconds", nameLocation: "middle", nameGap: 24, splitNumber: plot.clientWidth < 500 ? 3 : 5,
+              axisLabel: {color: color("--faint")}, nameTextStyle: {color: color("--faint")}, splitLine: {show: false}},
+            yAxis: {type: "value", name: unit, axisLabel: {color: color("--faint")}, nameTextStyle: {color: color("--faint")},
               splitLine: {lineStyle: {color: color("--line")}}},
             // the second line is dashed, so that the first stays visible where they overlap
             series: this.series.map((one, index) => ({type: "line", showSymbol: false, connectNulls: false, lineStyle: {type: index ? "dashed" : "solid"}, ...one}))
@@ -190,7 +188,7 @@ const argumentsOf = ({command, kind, subject}) => [kind, subject].reduce((rest, 
   .replace(/(^| )--seed 1(?= |$)/, "").replaceAll("--set ", "").trim();
 
 async function runs() {
-  const [{sessions, invalidTimings, lowerBounds, verdicts, medians}, {alerts}] = await Promise.all([ask("/api/sessions"), ask("/api/alerts")]);
+  const [{sessions, verdicts, table: rows, reports}, {alerts}] = await Promise.all([ask("/api/sessions"), ask("/api/alerts")]);
   const kinds = [...new Set(sessions.map(session => session.kind))].sort();
   const list = h("div", {});
   const text = h("input", {type: "search", id: "text", oninput: () => draw()});
@@ -199,7 +197,11 @@ async function runs() {
   text.value = draft.filter.text || "";
   kind.value = kinds.includes(draft.filter.kind) ? draft.filter.kind : "";
   failed.value = draft.filter.failed || "";
-  const median = session => medians[session.session] || {};
+  const columns = [{name: ""}, {name: "subject"}, ...optional("command", "started, UTC", "runs"), {name: "outcome"}, ...optional("op/s", "p50 (ms)", "p99 (ms)", "commit")];
+  const row = (cells, session) => ({...cells,
+    "": session.runs === 1 ? choice(session.session + "/0", session.subject + " of " + minute(session.startedAt)) : "",
+    subject: [link(reports.includes(session.session) ? reportLink({session: session.session}) : sessionLink(session.session), session.subject),
+      h("small", {class: "settings"}, argumentsOf(session))]});
   function draw() {
     draft.filter = {text: text.value, kind: kind.value, failed: failed.value};
     saveDraft();
@@ -209,148 +211,63 @@ async function runs() {
       && (session.subject + " " + session.command + " " + session.session).toLowerCase().includes(wanted));
     list.replaceChildren(found.length === 0
       ? h("p", {}, sessions.length === 0 ? ["No runs yet. ", link("#/start", "Start one here"), " or from the command line."] : "No runs match the filter.")
-      : table([{name: ""}, {name: "subject"}, {name: "command", optional: true}, {name: "started, UTC", optional: true}, {name: "runs", figure: true, optional: true},
-          {name: "outcome"}, {name: "op/s", figure: true, optional: true}, {name: "p50 (ms)", figure: true, optional: true},
-          {name: "p99 (ms)", figure: true, optional: true}, {name: "commit", optional: true}],
-        found.map(session => [
-          session.runs === 1 ? choice("s:" + session.session, session.subject + " of " + minute(session.startedAt)) : "",
-          [link(sessionLink(session.session), session.subject), h("small", {class: "settings"}, argumentsOf(session))], session.kind, minute(session.startedAt),
-          number(session.runs), withTimings(toned(verdicts[session.session]), invalidTimings.includes(session.session)),
-          number(session.operationsPerSecond), above(median(session).isLowerBound, number(median(session).millis)),
-          above(lowerBounds.includes(session.session), number(session.latencyP99Millis)), session.commit])));
+      : served(rows, columns, (cells, index) => found.includes(sessions[index]) && row(cells, sessions[index])));
   }
   draw();
   return [h("h1", {}, "Runs"),
-    alerts.slice(0, 3).map(alert => h("p", {class: alert.recovered ? "verdict good" : "verdict bad"}, minute(alert.at) + "  " + alert.scenario + ", seed " + alert.seed + ": " + alert.reasons.join("; "))),
+    alertList(alerts),
     h("div", {class: "tools"}, h("div", {}, h("label", {for: "text"}, "Search"), text),
       h("div", {}, h("label", {for: "kind"}, "Command"), kind), h("div", {}, h("label", {for: "failed"}, "Outcome"), failed)), list];
 }
 
-const setting = (row, isShown = () => true) => Object.entries(row.parameters).filter(([name]) => isShown(name))
-  .map(([name, value]) => name === "arm" ? value : name + "=" + value).join(" ");
-const figureColumns = [{name: "op/s", figure: true}, {name: "p50 (ms)", figure: true, optional: true}, {name: "p99 (ms)", figure: true},
-  {name: "availability (%)", figure: true}];
-// rounded down, so that a run with an unserved request never shows 100 %
-const percent = fraction => typeof fraction === "number" ? (Math.floor(fraction * 1e4 + 1e-9) / 100).toFixed(2) : number(fraction);
-const figureCells = figures => [...["operationsPerSecond", "latencyP50Millis", "latencyP99Millis"].map(name =>
-  above(figures["lowerBound." + name] || (figures.lowerBounds || []).includes(name), number(figures[name]))),
-  percent(figures.availability)];
-const firstOf = (listed, all) => listed < all ? h("p", {}, "The first " + number(listed) + " of " + number(all) + " runs.") : null;
+const MAX_ALERTS = 3;
 
-function settingOutcome({failed, crossed}) {
-  const found = [failed > 0 && failed + " failed", crossed > 0 && crossed + " crossed a threshold"].filter(Boolean);
-  return found.length === 0 ? "no check failed" : h("span", {class: "bad"}, found.join(", "));
+function alertList(first) {
+  const list = h("div", {"aria-live": "polite"});
+  const show = alerts => list.replaceChildren(...alerts.slice(0, MAX_ALERTS).map(alert =>
+    h("div", {class: "alert verdict " + (alert.recovered ? "warning" : "bad")},
+      h("span", {}, minute(alert.at) + "  ", link("#/watch/" + alert.job + "/" + encodeURIComponent(alert.session ?? ""), alert.scenario + ", seed " + alert.seed),
+        ": " + alert.reasons.join("; ")),
+      h("button", {onclick: async () => show((await ask("/api/dismiss", {id: alert.job})).alerts)}, "Dismiss"))),
+    alerts.length > MAX_ALERTS ? h("p", {class: "note"}, "Earlier alerts appear when you dismiss these.") : "");
+  show(first);
+  return list;
 }
 
-function settingsOf(one, settings) {
-  const varies = name => settings.some(row => row.parameters[name] !== settings[0].parameters[name]);
-  return [table([{name: "setting"}, {name: "runs", figure: true, optional: true}, {name: "outcome"}, ...figureColumns],
-    settings.map(row => [link(sessionLink(one.session) + "/" + row.scenarioHash, setting(row, varies) || row.scenario), number(row.runs),
-      settingOutcome(row), ...figureCells(row)])),
-    h("p", {}, "Means over the runs, unless one failed a check or has no value. Select a setting to see its runs."),
-    firstOf(settings.reduce((sum, row) => sum + row.runs, 0), one.runs)];
-}
+const setting = job => Object.entries(job.parameters).map(([name, value]) => name + "=" + value).join(" ");
 
-function runsOf(all, thresholds) {
-  return table([{name: ""}, {name: "run"}, {name: "seed", figure: true}, {name: "outcome"}, ...figureColumns],
-    all.map(run => [choice("r:" + run.run, run.scenario + " " + setting(run) + " seed " + run.seed),
-      link(reportLink(run.run), run.clock === "virtual" ? "report" : "report (real)"), String(run.seed),
-      runOutcome(run, thresholds[run.run]), ...figureCells(run.figures)]));
-}
-
-async function session(id, hash) {
-  const answer = await ask("/api/session?id=" + encodeURIComponent(id) + (hash ? "&setting=" + encodeURIComponent(hash) : ""));
+async function session(id, from = "0", notPassed = "") {
+  const answer = await ask("/api/session?" + new URLSearchParams({id, from, ...(notPassed ? {notPassed} : {})}));
   const one = answer.session;
-  const wanted = answer.settings.find(row => row.scenarioHash === hash);
-  const stopped = one.runs > 0 ? null : (await ask("/api/jobs")).jobs.find(job => job.session === one.session && job.report);
+  const at = (first, filter) => sessionLink(id) + "/" + first + "/" + filter;
+  const columns = [{name: ""}, {name: "run"}, ...optional("clock"), {name: "seed"}, {name: "outcome"}, {name: "op/s"}, {name: "p50 (ms)"}, {name: "p99 (ms)"}];
+  const row = (cells, index) => {
+    const name = cells.scenario.textContent + " " + cells.parameters.textContent;
+    return {...cells, "": choice(answer.runs[index], name + " seed " + cells.seed.textContent),
+      run: [link(reportLink({run: answer.runs[index]}), cells.scenario.textContent), h("small", {class: "settings"}, cells.parameters.textContent)]};
+  };
   return [h("h1", {}, one.subject),
-    facts({outcome: withTimings(toned(answer.verdict), answer.invalidTimings.length > 0),
-      command: one.kind, runs: number(one.runs), "started, UTC": minute(one.startedAt)}),
+    facts({outcome: toned(answer.verdict), command: one.kind,
+      runs: one.runs + (one.runsPlanned > one.runs ? " of " + one.runsPlanned : ""), "started, UTC": minute(one.startedAt)}),
+    answer.hasReport ? h("p", {}, link(reportLink({session: one.session}), "Open the report"), ", which has the results of the whole session.")
+      : h("p", {class: "verdict"}, "This session has no report, because it has not finished or is of an earlier release. These are its finished runs."),
     answer.verdict.findings.length === 0 ? null : h("pre", {class: "findings", tabindex: 0}, answer.verdict.findings.join("\n")),
     h("p", {}, "Started with this command. Its files may have changed since; the report of a run has the command that repeats it."),
     h("pre", {class: "sh", tabindex: 0}, "lockstep " + one.command),
     h("p", {class: "note"}, one.host + ", " + one.system + ", Java " + one.jvm + ", lockstep " + one.lockstepVersion),
-    wanted ? [h("h2", {}, setting(wanted) || wanted.scenario), h("p", {}, link(sessionLink(id), "All settings"))] : null,
-    one.runs === 0 ? h("p", {}, "No run has finished. ", stopped ? link(reportLink(stopped.report), "Open the report of the stopped run") : null)
-      : !wanted && answer.settings.length > 1 ? settingsOf(one, answer.settings) : [runsOf(answer.runs, answer.thresholds), firstOf(answer.runs.length, (wanted || one).runs)]];
+    h("h2", {}, notPassed ? "Runs that did not pass" : "Runs"),
+    one.runs < 2 ? null : h("p", {}, "Each row covers a whole run, of which a search or scorecard may use only a part. ",
+      notPassed ? link(at(0, ""), "Show all runs") : link(at(0, "not-passed"), "Show only those that did not pass")),
+    answer.runs.length === 0 ? h("p", {}, one.runs === 0 ? "No run has finished." : "There are none.") : served(answer.table, columns, row),
+    answer.next ? h("p", {}, link(at(answer.next, notPassed), "Next runs")) : null];
 }
 
-async function resolved(key) {
-  if (key.startsWith("r:")) return ask("/api/run?id=" + encodeURIComponent(key.slice(2)));
-  const {runs: all} = await ask("/api/session?id=" + encodeURIComponent(key.slice(2)));
-  return ask("/api/run?id=" + encodeURIComponent(all[0].run));
-}
-
-// Returns a row [path, a, b] for each field that differs. What only one side has is one row, however many fields it has.
-function differences(a, b, path = "") {
-  const isTree = node => node !== null && typeof node === "object" && Object.keys(node).length > 0;
-  const text = node => node === null || node === undefined ? "" : typeof node === "object" ? JSON.stringify(node).replaceAll('"', "").replace(/[:,]/g, "$& ") : String(node);
-  if (isTree(a) && isTree(b) && Object.keys(a).some(name => name in b)) {
-    return [...new Set([...Object.keys(a), ...Object.keys(b)])].flatMap(name => differences(a[name], b[name], path ? path + "." + name : name));
-  }
-  return text(a) === text(b) ? [] : [[path, text(a), text(b)]];
-}
-
-const SET_UP = ["protocol", "nodes", "clients", "duration", "network", "workload", "disk", "faults"];
-
-function scenarioDifferences(a, b) {
-  const top = ([path]) => path.split(".")[0];
-  const rank = row => top(row) === "options" ? SET_UP.length + 1 : SET_UP.includes(top(row)) ? SET_UP.indexOf(top(row)) : SET_UP.length;
-  const rows = differences(a, b).filter(row => !["name", "description"].includes(top(row))).sort((one, other) => rank(one) - rank(other));
-  const options = a.protocol === b.protocol ? [] : rows.filter(row => top(row) === "options");
-  const list = some => h("div", {class: "differences"}, table([{name: "field"}, {name: "A"}, {name: "B"}], some));
-  return [rows.length === 0 ? h("p", {}, "The scenarios are the same.") : list(rows.filter(row => !options.includes(row))),
-    options.length === 0 ? null : h("details", {class: "group"}, h("summary", {}, "Options of the protocols"), list(options))];
-}
-
-async function compare(first, second) {
-  const sides = [await resolved(first), await resolved(second)];
-  const names = ["A", "B"];
-  const figures = [...new Set(sides.flatMap(side => Object.keys(side.values)))];
-  // what both runs have measured comes first, starting with throughput and latency
-  const isShared = name => sides.every(side => name in side.values);
-  const headlines = [...new Set([...["operationsPerSecond", "latencyP50Millis", "latencyP99Millis"].filter(isShared), ...sides.flatMap(side => side.headlines)])]
-    .sort((one, other) => isShared(other) - isShared(one));
-  const labels = Object.assign({}, ...sides.map(side => side.labels));
-  const change = (a, b) => {
-    if (a === undefined || b === undefined || a === b) return "";
-    if (a === 0) return "was 0";
-    return b / a >= 10 ? number(b / a, 0) + " times" : (b > a ? "+" : "") + number(100 * (b - a) / Math.abs(a), 1) + " %";
-  };
-  const metrics = shown => table([{name: "metric"}, {name: "A", figure: true}, {name: "B", figure: true}, {name: "change", figure: true}],
-    shown.map(name => [labels[name], ...sides.map(side => side.values[name] ?? "not measured"),
-      sides.some(side => side.run.figures["lowerBound." + name]) ? "unknown"
-        : sides[0].values[name] === sides[1].values[name] ? "" : change(...sides.map(side => side.run.figures[name]))]));
-  const [a, b] = sides.map(side => side.run);
-  const isRedefined = a.protocol === b.protocol && a.figures.metricsRevision !== b.figures.metricsRevision;
-  const plots = h("div", {});
-  requestAnimationFrame(() => {
-    const drawn = charts(plots);
-    leave = drawn.close;
-    const throughput = drawn.add("Throughput over time", "op/s", {name: "seconds"});
-    throughput.series = sides.map((side, index) => ({name: names[index], data: side.succeededPerSecond.map((value, second) => [second + 0.5, value])}));
-    throughput.draw();
-    const percentiles = ["p50", "p75", "p90", "p95", "p99", "p999", "p9999", "max"];
-    const millis = sides.flatMap(({latency}) => latency ? [latency.p50Millis, latency.maxMillis] : []);
-    const isWide = Math.max(...millis) > 10 * Math.min(...millis);
-    const latency = drawn.add("Latency by percentile", "ms", {categories: percentiles.map(one => one.replace("p99", "p99.").replace(/\.$/, "")), log: isWide});
-    latency.series = sides.map((side, index) => ({name: names[index], showSymbol: true, data: percentiles.map(one => (side.latency || {})[one + "Millis"] || null)}));
-    latency.draw();
-  });
-  return [h("h1", {}, "Two runs"),
-    sides.map((side, index) => h("p", {}, h("strong", {}, names[index] + "  "),
-      link(reportLink(side.run.run), side.run.scenario), ", seed " + side.run.seed + ", " + minute(side.run.finishedAt) + ", ",
-      runOutcome(side.run, side.thresholds))),
-    isRedefined ? h("p", {class: "verdict warning"}, "Some metrics were redefined between these runs, so a change may not be the system's.") : null,
-    headlines.length === 0 ? null : metrics(headlines),
-    sides[0].spreadsItems === sides[1].spreadsItems ? null : h("p", {}, sides.find(side => side.spreadsItems).run.protocol + " spreads a write in the background, which its latency does not include."),
-    h("h2", {}, "Scenario differences"), scenarioDifferences(sides[0].scenario, sides[1].scenario), plots,
-    h("details", {class: "group"}, h("summary", {}, "All metrics"), metrics(figures))];
-}
+// The characters that fit an input of one line.
+const LONG_VALUE = 28;
 
 async function start(wanted = draft.scenario) {
   const {scenarios} = await ask("/api/scenarios");
-  const form = h("div", {onkeydown: event => { if (event.key === "Enter" && event.target.matches("input")) go.click(); }});
+  const form = h("div", {onkeydown: event => { if (event.key === "Enter" && event.target.matches("input, .one-value")) { event.preventDefault(); go.click(); } }});
   const about = h("p", {});
   const unused = h("p", {class: "warning"});
   const message = h("p", {class: "mistake", role: "alert"});
@@ -384,13 +301,16 @@ async function start(wanted = draft.scenario) {
   function field(path, value, multiline) {
     const id = "field-" + path;
     const options = choices[path] ? [...new Set([...choices[path], value, edits[path] ?? value])].map(one => h("option", {value: one}, one || "not set")) : null;
-    const input = h(options ? "select" : multiline ? "textarea" : "input", {id, "aria-describedby": id + "-mistake", rows: multiline ? 2 : null, autocomplete: "off", spellcheck: "false",
+    const isLong = !options && value.length > LONG_VALUE;
+    const input = h(options ? "select" : multiline || isLong ? "textarea" : "input", {id, "aria-describedby": id + "-mistake " + id + "-remark",
+      rows: multiline || isLong ? Math.min(6, Math.max(2, Math.ceil(value.length / LONG_VALUE) + 1)) : null, class: isLong ? "one-value" : null, autocomplete: "off", spellcheck: "false",
       placeholder: options ? null : value, oninput: () => path === "protocol" ? changeProtocol(input.value) : remember()}, options);
     input.value = edits[path] ?? value;
     const mistake = h("p", {class: "mistake", id: id + "-mistake", hidden: true});
+    const remark = h("p", {class: "remark warning", id: id + "-remark"});
     const label = labels[path];
     const box = h("div", {class: path in edits ? "field changed" : "field"},
-      h("label", {for: id}, label.text), input, label.path ? h("code", {}, label.path) : null, mistake);
+      h("label", {for: id}, label.text), input, label.path ? h("code", {}, label.path) : null, mistake, remark);
     // A typed value is set even if it is the default, because another protocol has another.
     function remember() {
       if (!options && input.value.trim() === "") delete edits[path]; else edits[path] = input.value;
@@ -399,7 +319,7 @@ async function start(wanted = draft.scenario) {
       clearTimeout(timer);
       timer = setTimeout(() => send("/api/check"), 300);
     }
-    inputs.set(path, {input, mistake});
+    inputs.set(path, {input, mistake, remark});
     return box;
   }
   async function load() {
@@ -467,6 +387,7 @@ async function start(wanted = draft.scenario) {
       if (sending === turn) {
         showMistakes(answer.mistakes);
         showDefaults(answer.values || {});
+        if (answer.remarks) inputs.forEach(({remark}, name) => { remark.textContent = answer.remarks[name] ?? ""; });
         if (starts) document.querySelector("[aria-invalid]")?.focus();
       }
     } catch (problem) {
@@ -488,7 +409,7 @@ async function jobs() {
       : answer.jobs.length === 0 ? h("p", {}, "No runs have been started on this server yet.")
       : table([{name: "run"}, {name: "seed", figure: true}, {name: "state"}, {name: "done", figure: true}],
         answer.jobs.map(job => [[link("#/watch/" + job.id, job.scenario), h("small", {class: "settings"}, setting(job))], String(job.seed),
-          h("span", {class: stateTone(job)}, stateText(job)), number(100 * job.progress, 0) + " %"])));
+          toned(job.verdict), Math.floor(100 * job.progress) + " %"])));
     drawn = JSON.stringify(answer);
     setTimeout(() => { if (turn === shown) refresh(); }, 1000);
   }
@@ -496,44 +417,38 @@ async function jobs() {
   return [h("h1", {}, "In progress"), list];
 }
 
-async function watch(id) {
-  const first = await ask("/api/job?id=" + encodeURIComponent(id));
+// The server forgets old jobs, but their sessions stay in the run database.
+async function watch(id, stored) {
+  const first = await ask("/api/job?id=" + encodeURIComponent(id)).catch(problem => { if (!stored) throw problem; });
+  if (stored && first?.session !== stored) return session(stored);
   const state = h("dd", {"aria-live": "polite"});
   const bar = h("progress", {max: 1, "aria-label": "Progress"});
-  const values = {"op/s": h("dd", {}), "p99 (ms)": h("dd", {}), "not successful": h("dd", {}), events: h("dd", {})};
   const stop = h("button", {onclick: async () => { stop.disabled = true; await ask("/api/stop", {id}); }}, "Stop");
   const end = h("div", {});
-  const crossings = h("div", {"aria-live": "polite"});
+  const summary = h("div", {});
   const plots = h("div", {hidden: !first.hasLoad});
   const all = [];
   let timer = 0;
   let isLeft = false;
-  let unsuccessful = 0;
   let drawn;
   let throughput;
   let latency;
   function show(job) {
-    job.stretches.forEach(stretch => { all.push(stretch); unsuccessful += stretch.unsuccessful; });
-    const last = job.total || all[all.length - 1] || {};
-    state.textContent = stateText(job);
-    state.className = stateTone(job);
+    all.push(...job.stretches);
+    state.textContent = job.verdict.text;
+    state.className = job.verdict.tone.toLowerCase();
     bar.value = job.progress;
-    values["op/s"].textContent = number(last.operationsPerSecond);
-    values["p99 (ms)"].textContent = ((last.lowerBounds || []).includes("latencyP99Millis") ? "above " : "") + number(last.p99Millis);
-    values["not successful"].textContent = number(unsuccessful);
-    values.events.textContent = number(job.events);
+    summary.replaceChildren(...job.summary.filter(block => block.block in BLOCKS).map(block => BLOCKS[block.block](block)));
     throughput.series = [{name: "successful", data: all.map(one => [one.untilSeconds, one.operationsPerSecond])}];
     latency.series = [{name: "p50", data: all.map(one => [one.untilSeconds, one.p50Millis])}, {name: "p99", data: all.map(one => [one.untilSeconds, one.p99Millis])}];
     throughput.draw();
     latency.draw();
-    crossings.append(...job.windowAlerts.slice(crossings.childElementCount).map(alert => h("p", {class: alert.crossed ? "bad" : "good"}, alert.text)));
     const isOver = !isActive(job);
     stop.hidden = isOver;
-    end.replaceChildren();
-    if (isOver) end.replaceChildren(...[...job.messages, ...job.alerts].map(text => h("p", {class: job.state === "FAILED" ? "verdict bad" : "verdict warning"}, text)),
-      h("ul", {}, job.checks.map(check => h("li", {}, check.name + ": " + check.status.toLowerCase().replace("_", " ")
-        + " (" + (check.reason || check.unit + ": " + number(check.examined)) + ")"))),
-      h("p", {}, job.report ? link(reportLink(job.report), "Open the report") : "", "  ", link("#/start/" + encodeURIComponent(job.scenario), "Start another")));
+    // the report has the final charts, from the measurement itself
+    plots.hidden = isOver || !job.hasLoad;
+    end.replaceChildren(isOver
+      ? h("p", {}, job.report ? link(withToken(job.report), "Open the report") : "", "  ", link("#/start/" + encodeURIComponent(job.scenario), "Start another")) : "");
     return isOver;
   }
   async function follow() {
@@ -551,19 +466,18 @@ async function watch(id) {
   }
   requestAnimationFrame(() => {
     drawn = charts(plots);
-    throughput = drawn.add("Throughput", "op/s", {name: "virtual seconds"});
-    latency = drawn.add("Latency", "ms", {name: "virtual seconds"});
+    throughput = drawn.add("Throughput", "op/s");
+    latency = drawn.add("Latency", "ms");
     if (!show(first)) timer = setTimeout(follow, 400);
     leave = () => { isLeft = true; clearTimeout(timer); drawn.close(); };
   });
   return [h("h1", {}, first.scenario), h("p", {}, [setting(first), "seed " + first.seed].filter(Boolean).join(", ")), bar,
-    h("dl", {class: "facts"}, h("div", {}, h("dt", {}, "state"), state),
-      Object.entries(values).filter(([name]) => first.hasLoad || name === "events").map(([name, value]) => h("div", {}, h("dt", {}, name), value))),
+    h("dl", {class: "facts"}, h("div", {}, h("dt", {}, "state"), state)),
     stop, first.hasLoad ? null : h("p", {}, "This scenario has no clients, so there is no throughput or latency to chart. The report has the protocol's metrics."),
-    crossings, end, plots];
+    end, summary, plots];
 }
 
-const pages = {"": runs, session, compare, start, watch: id => id ? watch(id) : jobs()};
+const pages = {"": runs, session, start, watch: (id, stored) => id ? watch(id, stored) : jobs()};
 
 async function route() {
   const turn = ++shown;

@@ -277,7 +277,7 @@ class TrendQueriesTest {
     void noQueryAveragesTheOtherRunsIfOneFailedOrHasNoValue(String edit) {
         record("nodes: 3", "nodes: 3");
         try (HistoryStore store = HistoryStore.open(file())) {
-            assertThat(medians(store)).hasSize(4).doesNotContainNull();
+            assertThat(medians(store)).hasSize(3).doesNotContainNull();
         }
         try (Database database = Database.open(file())) {
             database.execute(edit + FIRST_RUN);
@@ -300,7 +300,6 @@ class TrendQueriesTest {
                         .means()
                         .get(metric),
                 store.medians(sessions).get(sessions.get(0).session()),
-                store.settings(sessions.get(0), 1).get(0).latencyP50Millis(),
                 store.means(scenario("nodes: 3").name(), metric).stream()
                         .map(ScenarioMean::mean)
                         .findFirst()

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param measure the metric that the colours encode
  * @param values one row per y category, with one value per x category; null where there is no value
  * @param lowerBounds the column and row of each value that is only a lower bound
+ * @param unreliable the column and row of each value whose confidence interval is unreliable
  * @param minColorSpan the smallest range of values that the colour scale covers, so that it does not magnify noise
  */
 @Internal
@@ -25,6 +26,7 @@ public record HeatMap(
         String measure,
         List<List<@Nullable Double>> values,
         List<List<Integer>> lowerBounds,
+        List<List<Integer>> unreliable,
         double minColorSpan)
         implements Block {
 
@@ -44,7 +46,7 @@ public record HeatMap(
 
     /** Creates a heat map of values whose noise is unknown. */
     public HeatMap(String title, ChartAxis x, ChartAxis y, String measure, List<List<@Nullable Double>> values) {
-        this(title, x, y, measure, values, List.of(), 0);
+        this(title, x, y, measure, values, List.of(), List.of(), 0);
     }
 
     /** Returns the values as a table. */
@@ -55,8 +57,10 @@ public record HeatMap(
         for (int row = 0; row < values.size(); row++) {
             List<String> texts = new ArrayList<>(List.of(y.categories().get(row)));
             for (Double value : values.get(row)) {
-                String mark = lowerBounds.contains(List.of(texts.size() - 1, row)) ? "above " : "";
-                texts.add(value == null ? "" : mark + NumberFormats.significant(value, DIGITS));
+                List<Integer> cell = List.of(texts.size() - 1, row);
+                String bound = lowerBounds.contains(cell) ? "above " : "";
+                String mark = unreliable.contains(cell) ? "*" : "";
+                texts.add(value == null ? "" : bound + NumberFormats.significant(value, DIGITS) + mark);
             }
             rows.add(texts);
         }

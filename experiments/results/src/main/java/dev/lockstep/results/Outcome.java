@@ -219,6 +219,8 @@ public final class Outcome {
 
     /** Adds the verdict of a study that was stopped, such as {@code interrupted: 3 of 10 runs}. */
     public Outcome interrupted(String verdict) {
+        summary.markAsPartial();
+        ofChecks = ofChecks.map(Verdicts::soFar);
         return undecided(verdict, new Cause.Interrupted(verdict));
     }
 

@@ -103,6 +103,11 @@ public final class Summary {
         return this;
     }
 
+    /** Marks the good verdicts as ones so far. */
+    void markAsPartial() {
+        verdicts.replaceAll(Verdicts::soFar);
+    }
+
     /** Adds a line for each failed check. */
     public Summary violations(List<String> lines) {
         violations.addAll(lines);

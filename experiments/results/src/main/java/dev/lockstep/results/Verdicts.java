@@ -52,6 +52,11 @@ public final class Verdicts {
                 : verdict;
     }
 
+    /** Returns what a verdict amounts to if its run was stopped, which is never a pass. */
+    static Banner soFar(Banner verdict) {
+        return verdict.tone() == Tone.GOOD ? new Banner(Tone.WARNING, verdict.text() + " so far") : verdict;
+    }
+
     /** Returns a table with one row per check. */
     public static Table table(CheckSummary summary) {
         TextTable table = new TextTable().text("check", "outcome", "examined", "reason");
@@ -74,7 +79,8 @@ public final class Verdicts {
     public static List<Block> tables(Thresholds thresholds) {
         TextTable table = new TextTable().text("threshold", "outcome");
         for (ThresholdOutcome outcome : thresholds.outcomes()) {
-            table.row(Cell.of(outcome.threshold()), new Cell(outcome.text(), outcome.isKept() ? Tone.GOOD : Tone.BAD));
+            Tone met = thresholds.isPartial() ? Tone.WARNING : Tone.GOOD;
+            table.row(Cell.of(outcome.threshold()), new Cell(outcome.text(), outcome.isKept() ? met : Tone.BAD));
         }
         TextTable breaches = new TextTable().text("threshold", "breached", "worst window", "run");
         for (WindowedOutcome outcome : thresholds.windowed()) {

@@ -10,6 +10,7 @@ import dev.lockstep.scenario.FaultWindow.NoEffect;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -244,6 +245,24 @@ public final class Judge {
     /** Returns whether an exploration or a property may have this many runs without a verdict. */
     public static boolean tolerates(long open, long runs) {
         return open * RUNS_PER_OPEN_RUN <= runs;
+    }
+
+    /**
+     * Returns the verdict of a command of an early release, which stored only its runs and its exit code.
+     *
+     * @return empty if that code is not the one of a verdict on the system
+     */
+    public static Optional<Verdict> ofStoredCommand(int exitCode, long undecided, long runs) {
+        if (exitCode == Conclusion.FAILED.exitCode()) {
+            return Optional.of(weigh(List.of(new Cause.RequirementMissed("the command failed")), true));
+        } else if (exitCode == Conclusion.UNDECIDED.exitCode()) {
+            return Optional.of(weigh(List.of(new Cause.NotEstablished("the command was undecided")), true));
+        } else if (exitCode != Conclusion.PASSED.exitCode()) {
+            return Optional.empty();
+        }
+        // those releases also exited with 0 if checks were undecided
+        return Optional.of(
+                weigh(undecided == 0 ? List.of() : List.of(new Cause.RunsUndecided(undecided, runs)), runs > 0));
     }
 
     /** Returns the verdict of one or more runs together with the thresholds that they crossed or left undecided. */

@@ -268,6 +268,15 @@ public final class CommandForm {
                 : command(List.of(arguments.split(" ")));
     }
 
+    /** Returns a change for texts to store: their commands start with {@code lockstep}, instead of with paths that the user did not type. */
+    public UnaryOperator<String> withoutLocalPaths() {
+        if (kind != Kind.CLASS_PATH && kind != Kind.LAUNCHER) {
+            return UnaryOperator.identity();
+        }
+        String local = command(List.of()) + " ";
+        return text -> text.replace(local, PROGRAM + " ");
+    }
+
     /** Returns whether the command is known to work here. Otherwise it needs a launcher that may not be installed. */
     public boolean isAvailable() {
         return kind != Kind.LAUNCHER;

@@ -294,8 +294,15 @@ public final class Figure {
 
     private Figure with(ChartAxis x, ChartAxis y) {
         if (data instanceof HeatMap map) {
-            HeatMap changed =
-                    new HeatMap(map.title(), x, y, map.measure(), map.values(), map.lowerBounds(), map.minColorSpan());
+            HeatMap changed = new HeatMap(
+                    map.title(),
+                    x,
+                    y,
+                    map.measure(),
+                    map.values(),
+                    map.lowerBounds(),
+                    map.unreliable(),
+                    map.minColorSpan());
             return new Figure(changed, text, style, xRange, yRange);
         }
         Chart chart = (Chart) data;

@@ -1,5 +1,6 @@
 package dev.lockstep.report;
 
+import dev.lockstep.node.Internal;
 import dev.lockstep.page.Page;
 import dev.lockstep.report.setup.SetUpText;
 import dev.lockstep.results.Outcome;
@@ -16,16 +17,12 @@ public final class RunPage {
 
     /** Returns the page of a run; {@code command} reproduces it. */
     public static Page of(Scenario scenario, RunResult result, Thresholds thresholds, String command) {
-        return page(new RunSummary(scenario, result, RunDetails.NONE).alone(thresholds), scenario, result, command);
+        return of(new RunSummary(scenario, result, RunDetails.NONE).alone(thresholds), scenario, result, command);
     }
 
-    /** Returns the page of a run that the user stopped. */
-    public static Page ofStopped(Scenario scenario, RunResult result) {
-        Outcome outcome = new RunSummary(scenario, result, RunDetails.NONE).alone(Thresholds.none());
-        return page(outcome.interrupted("stopped " + RunReport.partial(scenario, result)), scenario, result, "");
-    }
-
-    private static Page page(Outcome outcome, Scenario scenario, RunResult result, String command) {
+    /** Returns the page of a run's outcome. */
+    @Internal
+    public static Page of(Outcome outcome, Scenario scenario, RunResult result, String command) {
         outcome.summary()
                 .setUp(SetUpText.of(scenario.name(), List.of(scenario), Seeds.range(result.seed(), result.seed())));
         return ExperimentReport.page(outcome, scenario, command);

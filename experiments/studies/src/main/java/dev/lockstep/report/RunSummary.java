@@ -1,6 +1,7 @@
 package dev.lockstep.report;
 
 import dev.lockstep.data.NumberFormats;
+import dev.lockstep.kernel.StopReason;
 import dev.lockstep.measure.ChurnMeasure;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.MetricValues;
@@ -89,7 +90,11 @@ public record RunSummary(@Nullable Scenario scenario, RunResult result, RunDetai
                 .charts(() -> service.isEmpty() ? List.of() : List.of(new Facts(service)));
         RunReport.addDetails(report, result, details, metrics, scenario);
         if (scenario != null) {
-            report.scenario("This scenario and seed reproduce the fingerprint " + result.fingerprint() + ":", scenario);
+            report.scenario(
+                    result.stopped().equals(StopReason.STOPPED.name())
+                            ? "This run was stopped early. Its scenario and seed give a longer run, with another fingerprint:"
+                            : "This scenario and seed reproduce the fingerprint " + result.fingerprint() + ":",
+                    scenario);
         }
         return report;
     }

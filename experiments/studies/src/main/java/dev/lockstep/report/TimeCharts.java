@@ -1,5 +1,10 @@
 package dev.lockstep.report;
 
+import dev.lockstep.kernel.StopReason;
+import dev.lockstep.page.AxisRange;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
 import dev.lockstep.data.NumberFormats;
@@ -81,11 +86,18 @@ public final class TimeCharts {
         double seconds = result.virtualSeconds();
         String unit = seconds > 36_000 ? "h" : seconds > 600 ? "min" : "s";
         this.secondsPerUnit = unit.equals("h") ? 3_600 : unit.equals("min") ? 60 : 1;
-        this.time = ChartAxis.linear(clock, unit);
+        ChartAxis ofData = ChartAxis.linear(clock, unit);
+        boolean isStopped = result.stopped().equals(StopReason.STOPPED.name()) && seconds > 0;
+        this.time = isStopped ? ofData.within(new AxisRange(0, roundedUp(seconds / secondsPerUnit))) : ofData;
         this.bands = Band.condensed(FaultRows.of(result.faults()).stream()
                 .map(fault -> new Band(
                         fault.fault(), fault.fromSeconds() / secondsPerUnit, fault.untilSeconds() / secondsPerUnit))
                 .toList());
+    }
+
+    /** The end of an axis is also a label, so it has three digits. */
+    private static double roundedUp(double end) {
+        return BigDecimal.valueOf(end).round(new MathContext(3, RoundingMode.UP)).doubleValue();
     }
 
     /** Converts seconds to the unit of the time axis. */
@@ -162,9 +174,11 @@ public final class TimeCharts {
         lag.series().forEach((name, values) -> {
             List<Point> points = new ArrayList<>();
             for (long value : values) {
-                points.add(Point.of(coordinate((points.size() + 0.5) * lag.intervalSeconds()), (double) value));
+                double middle = Math.min((points.size() + 0.5) * lag.intervalSeconds(), result.virtualSeconds());
+                points.add(Point.of(coordinate(middle), (double) value));
             }
-            series.add(new Series(name, Form.LINE, points));
+            // a run that was stopped early may have too few samples for a line
+            series.add(new Series(name, points.size() == 1 ? Form.POINTS : Form.LINE, points));
         });
         return series.isEmpty()
                 ? List.of()
@@ -188,6 +202,20 @@ public final class TimeCharts {
                 IntStream.range(0, count)
                         .mapToObj(interval -> NumberFormats.significant(coordinate(interval * seconds), 3))
                         .toList());
+    }
+
+    /** Plots the successful operations per second of several runs, by their names. */
+    public static Chart throughputs(Map<String, RunResult> runs) {
+        ChartAxis time = ChartAxis.linear("time", "s");
+        List<Series> series = new ArrayList<>();
+        runs.forEach((name, run) -> {
+            TimeCharts charts = new TimeCharts(run);
+            List<Point> points = charts.throughput().series().getFirst().points().stream()
+                    .map(point -> Point.of(point.x() * charts.secondsPerUnit, point.y()))
+                    .toList();
+            series.add(new Series(name, Form.STEP, points));
+        });
+        return Chart.of("Throughput", time, ChartAxis.linear("operations", "1/s"), series);
     }
 
     /** Plots successful operations per second, and unsuccessful ones if there were any. */
@@ -230,7 +258,7 @@ public final class TimeCharts {
             points.add(Point.of(from / secondsPerUnit, mean));
             worst.add(Point.of(from / secondsPerUnit, Math.min(mean, bars.worstRate(from, until))));
         }
-        Series means = rateSteps("ok", points, perSecond.size());
+        Series means = rateSteps("ok", withWholeLastStep(points, perSecond.size()), perSecond.size());
         return secondsPerColumn == 1
                 ? List.of(means)
                 : List.of(means, rateSteps("ok" + bars.statistic(secondsPerColumn), worst, perSecond.size()));
@@ -242,7 +270,25 @@ public final class TimeCharts {
         for (LatencyInterval interval : overTime.intervals()) {
             points.add(Point.of(points.size() * seconds / secondsPerUnit, count.applyAsDouble(interval) / seconds));
         }
-        return rateSteps(name, points, points.size() * seconds);
+        double recordedSeconds = points.size() * seconds;
+        return rateSteps(name, withWholeLastStep(points, recordedSeconds), recordedSeconds);
+    }
+
+    /**
+     * Corrects a last step that reaches beyond the end of the run, whose rate would look like a drop. It joins the step before it, because
+     * its own time may be too short to have a rate.
+     */
+    private List<Point> withWholeLastStep(List<Point> rates, double recordedSeconds) {
+        double recorded = coordinate(recordedSeconds);
+        double end = coordinate(result.virtualSeconds());
+        if (rates.isEmpty() || recorded <= end || end <= rates.getFirst().x()) {
+            return rates;
+        }
+        Point last = rates.removeLast();
+        Point first = rates.isEmpty() ? last : rates.removeLast();
+        double count = first.y() * (last.x() - first.x()) + last.y() * (recorded - last.x());
+        rates.add(Point.of(first.x(), end > first.x() ? count / (end - first.x()) : first.y()));
+        return rates;
     }
 
     /** Extends a rate with zero to the end of the run, because the recorded intervals end with the last completion. */
@@ -255,7 +301,7 @@ public final class TimeCharts {
             points.add(Point.of(coordinate(recordedSeconds), 0));
             return steps(name, points, result.virtualSeconds());
         }
-        return steps(name, points, recordedSeconds);
+        return steps(name, points, Math.min(recordedSeconds, result.virtualSeconds()));
     }
 
     /** Returns a step series whose last step extends to the end. */
@@ -271,7 +317,7 @@ public final class TimeCharts {
         List<Point> points = new ArrayList<>();
         for (LatencyInterval interval : result.latencyOverTime().intervals()) {
             Double value = millis.apply(interval);
-            double middle = (points.size() + 0.5) * seconds;
+            double middle = Math.min((points.size() + 0.5) * seconds, result.virtualSeconds());
             points.add(Point.of(middle / secondsPerUnit, value == null ? Double.NaN : value));
         }
         if (points.size() * seconds < result.virtualSeconds()) {

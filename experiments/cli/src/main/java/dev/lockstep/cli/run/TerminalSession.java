@@ -267,6 +267,7 @@ final class TerminalSession implements ExperimentSession {
                                 result,
                                 result.held() ? RunValues.INTERRUPTED : RunValues.FAILED);
             }
+            thresholds.addPartial(result, windows, "seed " + seed);
             interruption = "interrupted " + RunReport.partial(scenario, result);
             print(result);
             throw new CancellationException("interrupted");
@@ -451,7 +452,7 @@ final class TerminalSession implements ExperimentSession {
         if (interruption.isEmpty() && log.checks().runs().total() == 0) {
             output.release();
         } else {
-            printOutcome(interruption.isEmpty() ? "the experiment did not finish" : interruption);
+            session.conclude(printOutcome(interruption.isEmpty() ? "the experiment did not finish" : interruption));
         }
         if (!interruption.isEmpty()) {
             writeReports();

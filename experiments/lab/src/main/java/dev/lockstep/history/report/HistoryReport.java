@@ -3,10 +3,16 @@ package dev.lockstep.history.report;
 import com.google.common.base.Strings;
 import dev.lockstep.history.SessionList;
 import dev.lockstep.history.SessionRow;
+import dev.lockstep.node.Internal;
+import dev.lockstep.page.Table;
 import dev.lockstep.page.Tone;
 import dev.lockstep.results.Frame;
+import dev.lockstep.results.FrameBuilder;
 import dev.lockstep.results.FrameText;
 import dev.lockstep.results.ReportNumbers;
+import dev.lockstep.results.TextTable;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The table of the sessions in the run database. */
 public final class HistoryReport {
@@ -17,7 +23,17 @@ public final class HistoryReport {
 
     /** Returns a line for each session, however wide, so that a script can filter them. */
     public static String of(SessionList list) {
-        Frame table = Frame.rowsOf(list.sessions())
+        return table(list, null).toString();
+    }
+
+    /** Returns the same table for a page, which has room for the median latencies too. They are given by session. */
+    @Internal
+    public static Table withMedians(SessionList list, Map<String, Number> medians) {
+        return table(list, medians).toTable();
+    }
+
+    private static TextTable table(SessionList list, @Nullable Map<String, Number> medians) {
+        FrameBuilder<SessionRow> table = Frame.rowsOf(list.sessions())
                 .label("id", SessionRow::shortId)
                 .label(
                         "started, UTC",
@@ -30,17 +46,25 @@ public final class HistoryReport {
                         "outcome",
                         "outcome",
                         session -> list.verdictOf(session).text()
-                                + (list.invalidTimings().contains(session.session()) ? ", invalid timings" : ""))
-                .number("throughput", "op/s", SessionRow::operationsPerSecond)
-                .number(
+                                + (list.invalidTimings().contains(session.session()) ? ", invalid timings" : ""),
+                        session -> tone(list, session))
+                .number("throughput", "op/s", SessionRow::operationsPerSecond);
+        if (medians != null) {
+            table.number("p50", "p50 (ms)", session -> medians.get(session.session()));
+        }
+        return FrameText.table(table.number(
                         "p99",
                         "p99 (ms)",
                         session -> StoredMetrics.marked(
                                 session.latencyP99Millis(), list.lowerBounds().contains(session.session())))
                 .text("commit", "commit", session -> session.commit() + (session.changed() ? ", changed" : ""))
                 .text("fingerprint", "fingerprint", session -> Strings.nullToEmpty(session.fingerprint()))
-                .build();
-        return FrameText.table(table).toString();
+                .build());
+    }
+
+    private static Tone tone(SessionList list, SessionRow session) {
+        Tone tone = list.verdictOf(session).tone();
+        return tone == Tone.GOOD && list.invalidTimings().contains(session.session()) ? Tone.WARNING : tone;
     }
 
     private static Object runs(SessionRow session) {

@@ -7,11 +7,13 @@ import dev.lockstep.history.SessionRow;
 import dev.lockstep.history.SessionVerdict;
 import dev.lockstep.history.StoredRunResult;
 import dev.lockstep.metric.ResourceNoise;
+import dev.lockstep.node.Internal;
 import dev.lockstep.page.Tone;
 import dev.lockstep.results.Frame;
 import dev.lockstep.results.FrameText;
 import dev.lockstep.results.ReportNumbers;
 import dev.lockstep.results.UndecidedText;
+import dev.lockstep.results.Verdicts;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.sweep.RunFigures;
 import java.io.PrintStream;
@@ -105,7 +107,9 @@ public final class SessionReport {
                 .build()));
     }
 
-    private Frame table() {
+    /** Returns a row for each run. */
+    @Internal
+    public Frame table() {
         return Frame.rowsOf(runs)
                 .label("run", run -> run.run().substring(run.run().indexOf('/') + 1))
                 .label("scenario", RunRow::scenario)
@@ -116,7 +120,8 @@ public final class SessionReport {
                         "outcome",
                         "outcome",
                         run -> outcome(run)
-                                + (ResourceNoise.showsInterference(run.figures()) ? ", invalid timings" : ""))
+                                + (ResourceNoise.showsInterference(run.figures()) ? ", invalid timings" : ""),
+                        this::tone)
                 .number("throughput", "op/s", run -> StoredMetrics.of(run, RunFigures.OPERATIONS_PER_SECOND))
                 .number("p50", "p50 (ms)", run -> StoredMetrics.of(run, RunFigures.LATENCY_P50))
                 .number("p99", "p99 (ms)", run -> StoredMetrics.of(run, RunFigures.LATENCY_P99))
@@ -138,6 +143,15 @@ public final class SessionReport {
         return (checks.equals("passed") ? "checks passed" : checks)
                 + (bounds.tone() == Tone.BAD ? ", " : ", thresholds ")
                 + bounds.text();
+    }
+
+    private Tone tone(RunRow run) {
+        Tone ofChecks = Verdicts.tone(run.status());
+        Tone ofThresholds = thresholdsOf(run).tone();
+        if (ofChecks == Tone.BAD || ofThresholds == Tone.BAD) {
+            return Tone.BAD;
+        }
+        return ofThresholds == Tone.WARNING || ResourceNoise.showsInterference(run.figures()) ? Tone.WARNING : ofChecks;
     }
 
     private static String checks(RunRow run) {

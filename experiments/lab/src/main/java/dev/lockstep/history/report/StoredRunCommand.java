@@ -42,7 +42,7 @@ record StoredRunCommand(@Nullable String command, String note) {
 
     static StoredRunCommand of(StoredRunResult stored) {
         RunOrigin origin = stored.origin();
-        if (!stored.run().clock().equals("virtual")) {
+        if (!stored.isSimulated()) {
             return none("it ran in real time");
         } else if (origin == null) {
             return none("the release that recorded it did not store its runtime revision, plug-ins and thresholds");

@@ -12,42 +12,60 @@ import dev.lockstep.page.Preformatted;
 import dev.lockstep.page.Prose;
 import dev.lockstep.page.Section;
 import dev.lockstep.page.Tone;
+import dev.lockstep.report.RunPage;
 import dev.lockstep.results.Report;
 import dev.lockstep.results.ScenarioBlock;
 import dev.lockstep.results.Summary;
 import dev.lockstep.results.TextTable;
+import dev.lockstep.scenario.RealResult;
+import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.study.real.RealPage;
 import dev.lockstep.threshold.RunThreshold;
+import dev.lockstep.threshold.Thresholds;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
 
 /** The page of a stored run: that of its result, with the thresholds and the verdict that the result does not contain. */
 public final class StoredRunPage {
 
     private StoredRunPage() {}
 
-    /** Returns the page; {@code ofResult} builds that of the result from its scenario. */
-    public static Page of(
-            StoredRunResult stored, SessionRow session, SessionVerdict verdict, Function<Scenario, Page> ofResult) {
-        Scenario scenario = scenarioOf(stored);
-        Page page = ofResult.apply(scenario);
+    /**
+     * Returns the page.
+     *
+     * @throws IllegalArgumentException if this JVM cannot read the run, as when it lacks the protocol
+     */
+    public static Page of(StoredRunResult stored, SessionRow session, SessionVerdict verdict) {
+        Scenario scenario = stored.boundScenario();
+        Page page = stored.isSimulated()
+                ? RunPage.of(scenario, stored.boundResult(RunResult.class, scenario), Thresholds.none(), "")
+                : RealPage.ofStored(scenario, stored.boundResult(RealResult.class, scenario), "");
         List<Section> sections = new ArrayList<>(page.sections());
         List<Block> first = new ArrayList<>(sections.get(0).blocks());
         int verdicts = (int) first.stream().takeWhile(Banner.class::isInstance).count();
         first.addAll(verdicts, details(stored.thresholds()));
         first.addAll(0, verdicts(stored.thresholds(), session, verdict));
         sections.set(0, new Section(sections.get(0).heading(), first));
-        sections.set(sections.size() - 1, new Section(Report.REPRODUCTION, repetition(stored, session, scenario)));
+        List<Block> last = new ArrayList<>(repetition(stored, session));
+        last.add(new Prose("The stored scenario:"));
+        last.add(ScenarioBlock.of(scenario));
+        sections.set(sections.size() - 1, new Section(Report.REPRODUCTION, last));
         return new Page(page.title(), page.subtitle(), sections);
     }
 
-    /** Omits the revision, with which a scenario would note that it runs in the current one. The result has its own. */
-    private static Scenario scenarioOf(StoredRunResult stored) {
-        return ScenarioTree.ofStored(stored.scenario())
-                .with(List.of(ScenarioTree.REVISION + "=null"))
-                .bind();
+    /** Returns the stored page of a session of one run, with the command that repeats the run even if its file has changed since. */
+    public static Page repeating(Page page, StoredRunResult only, SessionRow session) {
+        List<Section> sections = new ArrayList<>(page.sections());
+        sections.replaceAll(section -> {
+            if (!section.heading().equals(Report.REPRODUCTION)) {
+                return section;
+            }
+            List<Block> blocks = new ArrayList<>(repetition(only, session));
+            blocks.addAll(section.blocks().subList(1, section.blocks().size()));
+            return new Section(section.heading(), blocks);
+        });
+        return new Page(page.title(), page.subtitle(), sections);
     }
 
     /** A session can fail for what none of its results shows, such as a regression, so its verdict is stated too. */
@@ -79,7 +97,7 @@ public final class StoredRunPage {
         return table.isEmpty() ? List.of() : List.of(table.toTable());
     }
 
-    private static List<Block> repetition(StoredRunResult stored, SessionRow session, Scenario scenario) {
+    private static List<Block> repetition(StoredRunResult stored, SessionRow session) {
         StoredRunCommand repeat = StoredRunCommand.of(stored);
         List<Block> blocks = new ArrayList<>();
         String command = repeat.command();
@@ -91,8 +109,6 @@ public final class StoredRunPage {
         } else {
             blocks.add(new Prose(repeat.note() + " Its session was started as: lockstep " + session.command()));
         }
-        blocks.add(new Prose("The stored scenario:"));
-        blocks.add(ScenarioBlock.of(scenario));
         return blocks;
     }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.study.scorecard;
 
+import dev.lockstep.scorecard.Absence;
 import static dev.lockstep.scorecard.Criterion.LATENCY_P50;
 import static dev.lockstep.scorecard.Criterion.LOST_WRITES;
 import static dev.lockstep.scorecard.Criterion.THROUGHPUT;
@@ -126,15 +127,15 @@ class TradeOffsTest {
     }
 
     private static Score twice(Measured median) {
-        return new Score(LATENCY_P50, new TreeMap<>(Map.of(1L, median, 2L, median)), "", 2);
+        return new Score(LATENCY_P50, new TreeMap<>(Map.of(1L, median, 2L, median)), Absence.NONE, 2);
     }
 
     private static Score score(Criterion criterion, double... values) {
-        return new Score(criterion, bySeed(values), "", values.length);
+        return new Score(criterion, bySeed(values), Absence.NONE, values.length);
     }
 
     private static Score partial(Criterion criterion, String reason, double... values) {
-        return new Score(criterion, bySeed(values), reason, 2);
+        return new Score(criterion, bySeed(values), Absence.of(reason), 2);
     }
 
     private static SortedMap<Long, Measured> bySeed(double... values) {

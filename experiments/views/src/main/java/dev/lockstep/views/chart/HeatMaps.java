@@ -86,6 +86,7 @@ final class HeatMaps {
         int label = means.labelOf(MeanPlot.column(means, x));
         List<List<@Nullable Double>> values = new ArrayList<>();
         List<List<Integer>> lowerBounds = new ArrayList<>();
+        List<List<Integer>> unreliable = new ArrayList<>();
         for (List<Frame.Row> cells : rows) {
             List<@Nullable Double> line = new ArrayList<>(
                     Collections.<@Nullable Double>nCopies(columns.places().size(), null));
@@ -100,6 +101,9 @@ final class HeatMaps {
                     if (mean.isLowerBound()) {
                         lowerBounds.add(List.of(place.intValue(), values.size()));
                     }
+                    if (mean.unreliable() != null) {
+                        unreliable.add(List.of(place.intValue(), values.size()));
+                    }
                 }
             }
             values.add(line);
@@ -112,6 +116,6 @@ final class HeatMaps {
                 .toArray();
         String title = MetricLabel.of(metric).title();
         double noise = halfWidths.length == 0 ? 0 : HALF_WIDTHS_PER_SCALE * halfWidths[halfWidths.length / 2];
-        return new HeatMap(title, columns.axis(), y, title, values, lowerBounds, noise);
+        return new HeatMap(title, columns.axis(), y, title, values, lowerBounds, unreliable, noise);
     }
 }

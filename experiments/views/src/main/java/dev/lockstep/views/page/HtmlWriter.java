@@ -65,10 +65,18 @@ final class HtmlWriter {
     static String write(Page page) {
         HtmlWriter writer = new HtmlWriter(page);
         writer.addBody();
-        return writer.withHead();
+        return writer.withHead(new ArrayList<>());
     }
 
-    private String withHead() {
+    /** Renders the page below some markup and its script, which are not escaped. */
+    static String write(Page page, String navigation, String script) {
+        HtmlWriter writer = new HtmlWriter(page);
+        writer.html.append(navigation).append("<script>").append(script).append("</script>\n");
+        writer.addBody();
+        return writer.withHead(new ArrayList<>(List.of(hash(script))));
+    }
+
+    private String withHead(List<String> scriptHashes) {
         String policy =
                 "default-src 'none'; style-src 'unsafe-inline'; img-src data:; base-uri 'none'; form-action 'none'";
         String scripts = "";
@@ -76,11 +84,14 @@ final class HtmlWriter {
         if (!charts.isEmpty()) {
             ChartLibrary library = ChartLibrary.load();
             String drawing = drawing();
-            policy += "; script-src " + hash(library.script()) + " " + hash(drawing);
+            scriptHashes.addAll(List.of(hash(library.script()), hash(drawing)));
             scripts = "<script type=\"application/json\" id=\"charts\">" + HtmlText.json(charts) + "</script>\n"
                     + "<script>" + library.script() + "</script>\n<script>" + drawing + "</script>\n";
             footer = "<footer>Charts are drawn by Apache ECharts " + escaped(library.version())
                     + ", under the Apache License 2.0.</footer>\n";
+        }
+        if (!scriptHashes.isEmpty()) {
+            policy += "; script-src " + String.join(" ", scriptHashes);
         }
         return "<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n"
                 + "<meta http-equiv=\"Content-Security-Policy\" content=\"" + policy + "\">\n"

@@ -17,6 +17,7 @@ record MapData(
         String measure,
         List<List<@Nullable Double>> values,
         List<List<Integer>> lowerBounds,
+        List<List<Integer>> unreliable,
         double minColorSpan) {
 
     MapData(HeatMap map) {
@@ -28,6 +29,7 @@ record MapData(
                 map.measure(),
                 map.values(),
                 map.lowerBounds(),
+                map.unreliable(),
                 map.minColorSpan());
     }
 }

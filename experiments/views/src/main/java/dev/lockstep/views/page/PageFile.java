@@ -44,6 +44,12 @@ public final class PageFile {
         return HtmlWriter.write(page);
     }
 
+    /** Like {@link #html(Page)}, with trusted markup above the page, and a script that runs after that markup. */
+    @Internal
+    public static String html(Page page, String navigation, String script) {
+        return HtmlWriter.write(page, navigation, script);
+    }
+
     /** Returns the JavaScript source of the charting library. */
     @Internal
     public static String chartScript() {

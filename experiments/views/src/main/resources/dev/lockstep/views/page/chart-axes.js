@@ -76,10 +76,10 @@ function isOmitted(chart, point) {
   return point[1] !== null && (toCoordinate(point[0], chart.x) === null || toCoordinate(point[1], chart.y) === null);
 }
 
-/** Explains the mark of a lower bound, if the chart has one. */
+/** Explains the marks of a heat map, or the mark of a lower bound if another chart has one. */
 function boundNotes(chart) {
   if (!chart.series) {
-    return chart.lowerBounds.length > 0 ? ["> marks a lower bound."] : [];
+    return [chart.lowerBounds.length > 0 && "> marks a lower bound.", chart.unreliable.length > 0 && "* marks a mean with an unreliable interval."].filter(Boolean);
   }
   return chart.series.some((series) => series.lowerBounds.length + series.xLowerBounds.length > 0) ? ["An arrow from a value marks a lower bound."] : [];
 }

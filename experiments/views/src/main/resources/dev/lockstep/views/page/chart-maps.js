@@ -77,25 +77,27 @@ function isDense(chart) {
   return chart.x.categories.length > DENSE_COLUMNS;
 }
 
-/** Returns a function of a column and a row that tells whether their cell is a lower bound. */
-function boundTest(chart) {
-  const cells = new Set(chart.lowerBounds.map(String));
+/** Returns a function of a column and a row that tells whether their cell is one of the marked ones. */
+function markTest(marked) {
+  const cells = new Set(marked.map(String));
   return (x, y) => cells.has(String([x, y]));
 }
 
 function heatMapOption(chart, theme, width) {
-  const isBound = boundTest(chart);
+  const isBound = markTest(chart.lowerBounds);
+  const isUnreliable = markTest(chart.unreliable);
+  const marked = ([x, y], text) => (isBound(x, y) ? ">" : "") + text + (isUnreliable(x, y) ? "*" : "");
   const range = colorRange(chart);
   // above the centre, so that the labels of nearly equal cells have one colour
   const light = 0.4 * toColor(range.low, range) + 0.6 * toColor(range.high, range);
   const data = chart.values.flatMap((row, y) =>
     row.flatMap((value, x) => {
       const color = value === null ? null : toColor(value, range);
-      const label = { color: color > light ? "#12181f" : "#ffffff", show: isBound(x, y) || undefined };
+      const label = { color: color > light ? "#12181f" : "#ffffff", show: isBound(x, y) || isUnreliable(x, y) || undefined };
       return value === null ? [] : [{ value: [x, y, value, color], label: label }];
     })
   );
-  const text = (cell) => (isBound(cell[0], cell[1]) ? ">" : "") + short(cell[2], range);
+  const text = (cell) => marked(cell, short(cell[2], range));
   const room = (0.8 * width) / chart.x.categories.length;
   const longest = rangeOf(data.map((item) => text(item.value).length)).high;
   const hasValues = !isDense(chart) && room > 7 * longest;
@@ -124,7 +126,7 @@ function heatMapOption(chart, theme, width) {
       formatter: (hit) => {
         const [x, y, value] = hit.value;
         const place = (axis, at) => axis.name + " " + axis.categories[at];
-        return echarts.format.encodeHTML(place(chart.x, x) + ", " + place(chart.y, y) + ": " + (isBound(x, y) ? "above " : "") + number(value));
+        return echarts.format.encodeHTML(place(chart.x, x) + ", " + place(chart.y, y) + ": " + (isBound(x, y) ? "above " : "") + number(value) + (isUnreliable(x, y) ? "*" : ""));
       },
     },
     series: [
@@ -133,7 +135,7 @@ function heatMapOption(chart, theme, width) {
         // draw all cells at once, so that a printed page has them too
         progressive: 0,
         data: data,
-        label: { show: hasValues, fontSize: 12, formatter: (hit) => (hasValues ? text(hit.value) : ">") },
+        label: { show: hasValues, fontSize: 12, formatter: (hit) => (hasValues ? text(hit.value) : marked(hit.value, "")) },
         itemStyle: { borderColor: theme.page, borderWidth: isDense(chart) ? 0 : 1 },
       },
     ],

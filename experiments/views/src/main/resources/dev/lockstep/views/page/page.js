@@ -37,10 +37,10 @@ function csvRows(chart) {
   const axes = [chart.x.title || "x", chart.y.title || "y"];
   const on = (axis, value) => (axis.scale === "CATEGORIES" ? axis.categories[value] : value);
   if (!chart.series) {
-    const ifMarked = (cell) => (chart.lowerBounds.length > 0 ? [cell] : []);
-    const isBound = boundTest(chart);
-    const cells = chart.values.flatMap((row, y) => row.map((value, x) => [on(chart.x, x), on(chart.y, y), value, ...ifMarked(isBound(x, y))]));
-    return [[...axes, chart.measure, ...ifMarked("lowerBound")], ...cells];
+    const marks = [["lowerBound", chart.lowerBounds], ["unreliable", chart.unreliable]].filter(([, marked]) => marked.length > 0);
+    const tests = marks.map(([, marked]) => markTest(marked));
+    const cells = chart.values.flatMap((row, y) => row.map((value, x) => [on(chart.x, x), on(chart.y, y), value, ...tests.map((test) => test(x, y))]));
+    return [[...axes, chart.measure, ...marks.map(([name]) => name)], ...cells];
   }
   const ifMarkedX = (cells) => (chart.series.some(hasMarksOnX) ? cells : []);
   const ifBoxes = (cells) => (chart.series.some((series) => series.form === "BOXES") ? cells : []);

@@ -1,0 +1,53 @@
+package dev.lockstep.story;
+
+import org.jspecify.annotations.Nullable;
+import dev.lockstep.trace.Dispatch;
+import java.util.Set;
+import java.util.TreeSet;
+import dev.lockstep.state.Parts;
+
+/** Recognizes what concerns only other keys than that of a violation of linearizability. For any other violation, nothing does. */
+final class OtherKeys {
+
+    private final Recording recording;
+    private final @Nullable String key;
+
+    OtherKeys(Recording recording) {
+        this.recording = recording;
+        this.key = recording
+                .conflict()
+                .map(conflict -> conflict.operations().getFirst().operation().key())
+                .orElse(null);
+    }
+
+    /** Returns the key of the violation, or null. */
+    @Nullable
+    String key() {
+        return key;
+    }
+
+    /** An event that changes the role of a node, or is the violation itself, concerns every key. */
+    boolean concern(Dispatch event) {
+        return event.event() != recording.focusEvent()
+                && namesOnlyOthers(event.content())
+                && recording.graph().emittedBy(event.event()).stream().noneMatch(recording::isMajor);
+    }
+
+    boolean concern(ObservedEvent observed) {
+        return namesOnlyOthers(observed.payload()) && !recording.isMajor(observed);
+    }
+
+    private boolean namesOnlyOthers(Object content) {
+        if (key == null) {
+            return false;
+        }
+        Set<String> named = new TreeSet<>();
+        Parts.visit(content, (field, part) -> {
+            if (field.equals("key") && part instanceof String text) {
+                named.add(text);
+            }
+            return true;
+        });
+        return !named.isEmpty() && !named.contains(key) && recording.values().tags(content) == 0;
+    }
+}
