@@ -303,7 +303,7 @@ async function start(wanted = draft.scenario) {
     const options = choices[path] ? [...new Set([...choices[path], value, edits[path] ?? value])].map(one => h("option", {value: one}, one || "not set")) : null;
     const isLong = !options && value.length > LONG_VALUE;
     const input = h(options ? "select" : multiline || isLong ? "textarea" : "input", {id, "aria-describedby": id + "-mistake " + id + "-remark",
-      rows: multiline || isLong ? Math.min(6, Math.max(2, Math.ceil(value.length / LONG_VALUE) + 1)) : null, class: isLong ? "one-value" : null, autocomplete: "off", spellcheck: "false",
+      rows: multiline || isLong ? Math.min(6, Math.max(2, Math.ceil(value.length / LONG_VALUE))) : null, class: isLong ? "one-value" : null, autocomplete: "off", spellcheck: "false",
       placeholder: options ? null : value, oninput: () => path === "protocol" ? changeProtocol(input.value) : remember()}, options);
     input.value = edits[path] ?? value;
     const mistake = h("p", {class: "mistake", id: id + "-mistake", hidden: true});
