@@ -1,5 +1,6 @@
 package dev.lockstep.canary;
 
+import dev.lockstep.history.HistoryStore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -83,11 +84,9 @@ class StoredRunShortcutsTest {
         assertThat(repeat(command.substring(command.indexOf("run ")), slow + "/0"))
                 .isEqualTo(1);
 
-        JsonNode compared = json("/api/run?id=" + slow + "/0");
-        assertThat(compared.get("headlines").toString()).contains("latencyP99Millis");
-        assertThat(compared.at("/values/latencyP99Millis").asText().replace(".", ""))
-                .hasSizeLessThanOrEqualTo(3);
-        assertThat(compared.get("values").has("metricsRevision")).isFalse();
+        assertThat(report(healthy + "/0&with=" + slow + "/0"))
+                .contains("p99 latency (ms)", "B: thresholds crossed", ">crossed threshold<")
+                .doesNotContain("A: thresholds", "metricsRevision");
     }
 
     @Test
@@ -103,8 +102,7 @@ class StoredRunShortcutsTest {
     void eachTrialHasItsOwnOutcome() throws Exception {
         record("run", scenario(Defect.TEN_TIMES_SLOWER), "--trials=2", "--threshold", BOUND);
 
-        assertThat(json("/api/session?id=" + newest()).get("thresholds").findValuesAsText("tone"))
-                .containsExactly("BAD", "BAD");
+        assertThat(tones(newest())).containsExactly("BAD", "BAD");
         assertThat(repeat(newest() + "/1")).isEqualTo(1);
     }
 
@@ -123,8 +121,9 @@ class StoredRunShortcutsTest {
                 folder.resolve("out").toString());
         String sweep = newest();
 
-        JsonNode settings = json("/api/session?id=" + sweep).get("settings");
-        assertThat(settings.findValuesAsText("crossed")).containsExactly("1", "0");
+        assertThat(tones(sweep)).containsExactly("BAD", "GOOD");
+        assertThat(tones(sweep + "&notPassed=yes")).containsExactly("BAD");
+        assertThat(tones(sweep + "&from=1")).containsExactly("GOOD");
         assertThat(record("history", "show").out).containsOnlyOnce("checks passed, crossed " + windowed);
         assertThat(repeat(sweep + "/0")).isEqualTo(1);
         assertThat(repeat(sweep + "/1")).isZero();
@@ -149,11 +148,10 @@ class StoredRunShortcutsTest {
         assertThat(verdict(search)).isEqualTo("passed");
         assertThat(record("history", "export", "--failed", "--format", "jsonl").out)
                 .isEmpty();
-        JsonNode thresholds = json("/api/session?id=" + search).get("thresholds");
-        assertThat(thresholds.findValuesAsText("tone")).contains("GOOD", "BAD");
-        for (int run = 0; run < thresholds.size(); run++) {
-            boolean isMet =
-                    thresholds.get(search + "/" + run).get("tone").asText().equals("GOOD");
+        List<String> tones = tones(search);
+        assertThat(tones).contains("GOOD", "BAD");
+        for (int run = 0; run < tones.size(); run++) {
+            boolean isMet = tones.get(run).equals("GOOD");
             assertThat(repeat(search + "/" + run)).isEqualTo(isMet ? 0 : 1);
         }
     }
@@ -212,6 +210,21 @@ class StoredRunShortcutsTest {
     }
 
     @Test
+    void aKilledSweepListsItsFinishedRunsAndIsNoPassEvenAfterItsReport() throws Exception {
+        record("sweep", scenario(Defect.NONE), "--seeds=1..3");
+        replaceInSpool("(?s)\\{\"run\":\\{\"number\":2.*", "");
+        JsonNode early = json("/api/session?id=" + newest());
+        record("sweep", scenario(Defect.NONE), "--seeds=1..3");
+        replaceInSpool("(?s)\\{\"verdict\":\\{\"status.*", "");
+
+        assertThat(early.at("/verdict/text").asText()).isEqualTo("broken off");
+        assertThat(early.get("hasReport").asBoolean()).isFalse();
+        assertThat(tones(early.at("/session/session").asText())).containsExactly("GOOD", "GOOD");
+        assertThat(verdict(newest())).isEqualTo("broken off");
+        assertThat(get("/report?session=" + newest())).containsSubsequence("(sweep): broken off", "all checks held");
+    }
+
+    @Test
     void theThresholdsOfAnEarlierReleaseAreUnknownAndNoCommandIsOffered() throws Exception {
         try (FileSystem zip = FileSystems.newFileSystem(RELEASED.resolve("formats/8bb952b/history.zip"))) {
             Files.copy(zip.getPath("history/history.duckdb"), database());
@@ -223,6 +236,7 @@ class StoredRunShortcutsTest {
             String page = report(session.get("session").asText() + "/0");
             assertThat(page).contains("their outcome is unknown", "No command repeats this run");
             assertThat(COMMAND.matcher(page).find()).isFalse();
+            assertThat(tones(session.get("session").asText())).hasSize(session.get("runs").asInt());
         }
         assertThat(record("history", "show").out).containsPattern("thresholds +unknown");
     }
@@ -402,8 +416,21 @@ class StoredRunShortcutsTest {
         Ended again = execute(words, history.store().toString());
         assertThat(Files.readString(SpooledSession.files(history).get(0)))
                 .as(command)
-                .contains("\"fingerprint\":" + json("/api/run?id=" + run).at("/run/fingerprint"));
+                .contains("\"fingerprint\":\"" + fingerprint(run) + '"');
         return again.exitCode;
+    }
+
+    private String fingerprint(String run) {
+        try (HistoryStore store = HistoryStore.open(database())) {
+            return String.valueOf(store.run(run).orElseThrow().run().fingerprint());
+        }
+    }
+
+    /** Returns the colour of each run's outcome in the list of a session's runs. */
+    private List<String> tones(String session) throws Exception {
+        JsonNode table = json("/api/session?id=" + session).get("table");
+        int outcome = table.get("columns").findValuesAsText("header").indexOf("outcome");
+        return table.get("rows").valueStream().map(row -> row.get(outcome).get("tone").asText()).toList();
     }
 
     private static List<String> words(String command) {

@@ -1,5 +1,11 @@
 package dev.lockstep.cli;
 
+import dev.lockstep.serve.LabServer;
+import dev.lockstep.recording.HistoryFiles;
+import dev.lockstep.store.CommandForm;
+import java.util.stream.Collectors;
+import java.net.URI;
+import com.google.common.io.Resources;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -36,7 +42,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs each study with passing, failing and absent values, and finds the tables of its JSON in every other view. */
+/** Runs each study with passing, failing and absent values, and finds the tables of its JSON in every other view, also in {@code serve}. */
 @Tag("ci")
 class ViewsAgreeTest {
 
@@ -81,8 +87,9 @@ class ViewsAgreeTest {
                 "saturate DIR/s.yaml --seeds 1..2 --precision 20% --most 80" + BUGS + "; FAILED; FAILED undecided",
                 "saturate DIR/s.yaml --seeds 1..2 --precision 20% --set costs.receiveMessage=10ms; PASSED; ''",
                 "diagnose DIR/s.yaml --seeds 1..3 --measure latency.mean; PASSED; ''",
-                "tune DIR/s.yaml --history none --seeds 1..2 --samples 0 --minimize latency.p50 --over network.topology.mesh.delay=1ms,10ms --measure latency.mean; PASSED; ''",
+                "tune DIR/s.yaml --seeds 1..2 --samples 0 --minimize latency.p50 --over network.topology.mesh.delay=1ms,10ms --measure latency.mean; PASSED; ''",
                 "sweep DIR/s.yaml --seeds 1..3" + BUGS + "; FAILED; FAILED undecided",
+                "sweep DIR/s.yaml --seeds 1..2 --set network.loss=0,100%; UNDECIDED; undecided",
                 "run DIR/s.yaml --seeds 1..3; PASSED; ''",
                 "compare DIR/s.yaml --seeds 1..3 --arm network.topology.mesh.delay=20ms --arm options.bug=REPLICA; FAILED; FAILED",
                 "bench --suite DIR/suite.yaml --seeds 1..2 --measure latency.mean; FAILED; FAILED",
@@ -129,10 +136,17 @@ class ViewsAgreeTest {
     }
 
     private JsonNode assertViewsAgree(String command, boolean repeats) throws IOException {
+        boolean isRecorded = !command.contains("--growth");
+        // a search must not start from the runs of its first execution
+        String again = command + (command.startsWith("tune") ? " --history none" : "");
         JsonNode json = LockstepMapper.json()
                 .readTree(run(command
-                        + " --json --report DIR/r.md --report DIR/r.html --report DIR/r.csv --report DIR/r.tex"));
-        List<String> text = repeats ? run(command + " --verbose").lines().toList() : List.of();
+                        + " --json --report DIR/r.md --report DIR/r.html --report DIR/r.csv --report DIR/r.tex"
+                        + (isRecorded ? " --history DIR/history.duckdb" : "")));
+        if (isRecorded) {
+            assertServed(read("r.html"), json.get("status").textValue());
+        }
+        List<String> text = repeats ? run(again + " --verbose").lines().toList() : List.of();
         List<Map<String, String>> markdown = markdownRows(read("r.md"));
         String html = read("r.html");
 
@@ -164,6 +178,39 @@ class ViewsAgreeTest {
         }
         assertFiles(json.get("tables"));
         return json;
+    }
+
+    /** The served page is the report, with the data of its charts, except for its links and the way in which its commands start. */
+    private void assertServed(String report, String status) throws IOException {
+        LabServer.Settings settings =
+                new LabServer.Settings("127.0.0.1", 0, new HistoryFiles(folder.resolve("history.duckdb")), 1, null);
+        try (LabServer server = new LabServer(settings, List.of(), Map.of(), _ -> {})) {
+            JsonNode list = LockstepMapper.json().readTree(get(server, "/api/sessions?"));
+            String session = list.at("/sessions/0/session").textValue();
+            String served = get(server, "/report?session=" + session + "&");
+
+            assertThat(content(served))
+                    .isEqualTo(content(report.lines()
+                            .map(ViewsAgreeTest::withoutLocalPaths)
+                            .collect(Collectors.joining("\n", "", "\n"))))
+                    .doesNotContain(" -cp ");
+            assertThat(list.get("verdicts").get(session).get("tone").textValue())
+                    .isEqualTo(status.equals("PASSED") ? "GOOD" : status.equals("FAILED") ? "BAD" : "WARNING");
+        }
+    }
+
+    private static String withoutLocalPaths(String line) {
+        String start = HtmlEscapers.htmlEscaper().escape(CommandForm.current().command(List.of()));
+        return line.replace(start + " ", "lockstep ");
+    }
+
+    private static String content(String html) {
+        return html.substring(html.indexOf("<header>"));
+    }
+
+    private static String get(LabServer server, String path) throws IOException {
+        URI address = URI.create("http://127.0.0.1:" + server.port() + path + "token=" + server.token());
+        return Resources.toString(address.toURL(), StandardCharsets.UTF_8);
     }
 
     /** Asserts that Markdown has each value and mark of a row under its labels, and returns those cells. */

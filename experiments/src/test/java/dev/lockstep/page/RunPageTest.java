@@ -56,6 +56,7 @@ class RunPageTest {
 
     @Test
     void itOpensOnTheViolationWithHeartbeatsFoldedAndTheLogsSideBySide() throws InterruptedException {
+        assertThat(text("[role=tab][aria-selected=true]")).isEqualTo("Summary");
         assertThat(text(".step[aria-current]")).contains("Store[slot=0", "✗ same-entries-everywhere");
         assertThat(text(".step b")).contains("node 0 crashes").doesNotContain("Heartbeat");
         assertThat(text(".fold")).contains("Heartbeat");

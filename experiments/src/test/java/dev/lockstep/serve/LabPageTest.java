@@ -25,8 +25,16 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("full")
 class LabPageTest {
 
-    private static final int DESKTOP = 1_100;
-    private static final int PHONE = 390;
+    private static final int DESKTOP = 1_280;
+    private static final int PHONE = 400;
+
+    /** Lists the labels of a chart that are on one line, and less than a few pixels apart. */
+    private static final String TOUCHING_LABELS = """
+        [...document.querySelectorAll('.plot svg')].flatMap(chart => {
+          const labels = [...chart.querySelectorAll('text')].filter(one => one.textContent.trim());
+          const touch = (a, b) => a.left < b.right + 4 && b.left < a.right + 4 && Math.abs(a.top - b.top) < 2;
+          return labels.filter((one, at) => labels.slice(at + 1).some(other => touch(one.getBoundingClientRect(), other.getBoundingClientRect())));
+        }).map(one => one.textContent)""";
 
     @TempDir
     private static Path folder;
@@ -63,7 +71,7 @@ class LabPageTest {
             browser().open(URI.create(addressOf(server) + "#/start"), DESKTOP, false);
             await("document.getElementById('field-nodes')");
             press("Start");
-            look("first", "dd.good", "all checks held", DESKTOP);
+            look("first", ".verdict.good", "all checks held", DESKTOP);
             assertThat(browser()
                             .evaluate("parseFloat(document.querySelectorAll('dd')[1].textContent)")
                             .doubleValue())
@@ -174,7 +182,7 @@ class LabPageTest {
                     .evaluate(
                             "fetch('/api/stop?token=" + server.token()
                                     + "', {method: 'POST', headers: {'Content-Type': 'application/json'}, body: JSON.stringify({id: '1'})}); posts[2].go()");
-            await("document.querySelector('tbody').textContent.includes('stopped')");
+            await("document.querySelector('tbody').textContent.includes('interrupted')");
 
             go("#/watch/1");
             await("document.querySelector('main a[href^=\"/report\"]')");
@@ -268,15 +276,17 @@ class LabPageTest {
         type("field-thresholds", "latency.p99<1us");
         press("Start");
         await("document.querySelector('dd.bad') && document.querySelector('.verdict.bad')");
-        look("watched", ".verdict.bad", "latency.p99<1us CROSSED", width);
+        look("watched", "main table", "latency.p99<1usCROSSED", width);
+        assertThat(textOf("dd")).isEqualTo("threshold crossed");
+        assertThat(textOf(".headlines")).contains("p50 latency");
 
         startAfresh();
         type("field-duration", "9000h");
         press("Start");
         await("[...document.querySelectorAll('button')].some(one => one.textContent === 'Stop' && !one.hidden)");
         press("Stop");
-        await("document.querySelector('dd.warning')");
-        look("stopped", "dd.warning", "stopped", width);
+        await("document.querySelector('dd').textContent === 'interrupted'");
+        look("stopped", "dd.warning", "interrupted", width);
 
         startAfresh();
         type("field-seed", "2");
@@ -303,6 +313,11 @@ class LabPageTest {
         page.follow("[...document.querySelectorAll('main td a')].find(one => one.textContent === 'report')");
         await("document.querySelector('h1')?.textContent === 'raft-quorums' && location.pathname === '/report'");
         assertThat(page.complaints()).isEmpty();
+    }
+
+    private static void compare() throws InterruptedException {
+        browser().follow("[...document.querySelectorAll('button')].find(one => one.textContent === 'Compare')");
+        await("document.documentElement.dataset.chartsDrawn");
     }
 
     /** Checks a text, and that nothing is wider than the screen. */

@@ -1,5 +1,6 @@
 package dev.lockstep.serve;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -80,19 +81,8 @@ class LabServerTest {
         assertThat(ended.get("stretches")).hasSize(200);
         JsonNode session = json(get("/api/session?id=" + ended.get("session").textValue()));
         assertThat(session.at("/session/command").textValue()).startsWith("run raft-quorums --set nodes=5");
-        assertThat(session.at("/settings/0/runs").intValue()).isEqualTo(1);
-        assertThat(session.at("/settings/0/latencyP99Millis"))
-                .isEqualTo(session.at("/runs/0/figures/latencyP99Millis"));
-        String ofSetting = "/api/session?id=" + ended.get("session").textValue() + "&setting=";
-        assertThat(json(get(ofSetting + session.at("/settings/0/scenarioHash").textValue()))
-                        .get("runs"))
-                .hasSize(1);
-        assertThat(json(get(ofSetting + "another")).get("runs")).isEmpty();
-        String run = session.at("/runs/0/run").textValue();
-        assertThat(json(get("/api/run?id=" + run))
-                        .at("/run/figures/operationsPerSecond")
-                        .doubleValue())
-                .isGreaterThan(90);
+        assertThat(session.at("/verdict/text")).isEqualTo(ended.at("/verdict/text"));
+        String run = session.at("/runs/0").textValue();
         assertThat(get("/report?run=" + run).body())
                 .contains("<h1>raft-quorums</h1>", "All runs", "Operations", "lockstep run raft-quorums --set nodes=5");
     }
@@ -165,7 +155,9 @@ class LabServerTest {
         assertThat(scenarios.at("/0/hasLoad").booleanValue()).isTrue();
         assertThat(scenarios.at("/0/name").textValue()).isEqualTo("raft");
         JsonNode ended = ended(post("/api/start", QUORUMS.formatted("", "")));
-        assertThat(ended.at("/total/operationsPerSecond").doubleValue()).isGreaterThan(90);
+        assertThat(ended.get("summary").findValuesAsText("label")).contains("throughput", "p50 latency");
+        assertThat(get(ended.get("report").textValue()).body())
+                .contains(ended.get("summary").findValuesAsText("value"));
         assertThat(get("/report?run=" + ended.get("session").textValue() + "/0").statusCode())
                 .isEqualTo(200);
     }
@@ -279,17 +271,108 @@ class LabServerTest {
     @Test
     void aStoppedRunHasItsPartialReportButNoStoredResult() throws Exception {
         start(null);
-        HttpResponse<String> started = post("/api/start", QUORUMS.formatted("\"duration\": \"9000h\"", ""));
+        HttpResponse<String> started =
+                post("/api/start", QUORUMS.formatted("\"duration\": \"9000h\"", "\"latency.p99<1h\""));
         String id = json(started).get("id").textValue();
-        while (json(get("/api/job?id=" + id)).get("state").textValue().equals("WAITING")) {
-            Thread.onSpinWait();
-        }
+        JsonNode running;
+        do {
+            running = json(get("/api/job?id=" + id));
+        } while (running.get("stretches").size() < 5);
         post("/api/stop", "{\"id\": \"" + id + "\"}");
         JsonNode ended = ended(started);
 
-        assertThat(get("/report?run=" + ended.get("session").textValue() + "/0").body())
-                .contains("checks and metrics cover only that time");
-        assertThat(json(get("/api/sessions")).at("/sessions/0/runs").intValue()).isZero();
+        assertThat(running.at("/verdict/text").textValue()).isEqualTo("running");
+        assertThat(running.get("summary").toString()).contains("latency.p99<1h", "so far").doesNotContain("GOOD");
+        assertThat(ended.at("/verdict/text").textValue()).isEqualTo("interrupted");
+        stop();
+        start(null);
+        assertThat(get(ended.get("report").textValue()).body())
+                .as("the report after a restart")
+                .contains("checks and metrics cover only that time", "all checks held so far", "so far met")
+                .doesNotContain("verdict good\"", "reproduce the fingerprint");
+        JsonNode sessions = json(get("/api/sessions"));
+        assertThat(sessions.at("/sessions/0/runs").intValue()).isZero();
+        assertThat(sessions.get("verdicts").findValuesAsText("text")).containsExactly("interrupted");
+    }
+
+    @Test
+    void twoRunsAreComparedWithTheLatenciesOfTheirOwnPages() throws Exception {
+        start(null);
+        String raft = run("raft", "\"network.latency\": \"10ms\"");
+        String pbft = run("pbft", "\"network.latency\": \"10ms\"");
+
+        JsonNode compared = percentiles("/report?run=" + raft + "&with=" + pbft);
+
+        assertThat(compared.findValues("points"))
+                .containsExactly(
+                        percentiles("/report?run=" + raft).at("/0/points"),
+                        percentiles("/report?run=" + pbft).at("/0/points"));
+    }
+
+    @Test
+    void aComparisonKeepsTheMarksOfARunThatServedNothingAndTheTextOfItsName() throws Exception {
+        start(null);
+        String served = run("raft", "\"name\": \"<i>a</i>\"");
+        String unserved = run("raft", "\"network.loss\": \"100%\"");
+
+        assertThat(get("/report?run=" + served + "&with=" + unserved).body())
+                .contains("raft: no check failed, but UNDECIDED", ">undecided<", ">above ")
+                .contains("raft has no line of latencies", ">network.loss<", "&lt;i&gt;a&lt;/i&gt; compared with raft")
+                .doesNotContain("<i>a");
+        assertThat(get("/report?run=" + served + "&with=absent/0").statusCode()).isEqualTo(404);
+    }
+
+    /** Runs a protocol for a few seconds, and returns the id of the run. */
+    private String run(String protocol, String field) throws Exception {
+        String body = "{\"scenario\": \"%s\", \"fields\": {\"duration\": \"4s\", \"workload.rate\": \"50\", %s}}";
+        return ended(post("/api/start", body.formatted(protocol, field))).get("session").textValue() + "/0";
+    }
+
+    private JsonNode percentiles(String report) throws Exception {
+        String charts = get(report).body().replaceFirst("(?s).*id=\"charts\">(.*?)</script>.*", "$1");
+        return LockstepMapper.json()
+                .readTree(charts)
+                .valueStream()
+                .filter(chart -> chart.get("title").asText().equals("Latency by percentile"))
+                .findFirst()
+                .orElseThrow()
+                .get("series");
+    }
+
+    @Test
+    void aWindowedThresholdIsDeliveredOnceAndItsAlertCanBeDismissed() throws Exception {
+        BlockingQueue<JsonNode> delivered = new LinkedBlockingQueue<>();
+        HttpServer hook = HttpServer.create(new InetSocketAddress(InetAddress.getByName(LOOPBACK), 0), 0);
+        hook.createContext("/hook", exchange -> {
+            try (exchange) {
+                String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+                ObjectNode request = (ObjectNode) LockstepMapper.json().readTree(body);
+                delivered.add(request.put("method", exchange.getRequestMethod())
+                        .put("type", exchange.getRequestHeaders().getFirst("Content-Type")));
+                exchange.sendResponseHeaders(204, -1);
+            }
+        });
+        hook.start();
+        try {
+            start(URI.create("http://" + LOOPBACK + ":" + hook.getAddress().getPort() + "/hook"));
+
+            JsonNode ended = ended(post("/api/start", QUORUMS.formatted("", "\"latency.p99<1us over 2s\"")));
+            JsonNode request = delivered.take();
+            // the only worker has raised all alerts of the first run before it starts another
+            ended(post("/api/start", QUORUMS.formatted("", "")));
+
+            assertThat(ended.at("/verdict/text").textValue()).isEqualTo("threshold crossed");
+            assertThat(request.get("method").textValue()).isEqualTo("POST");
+            assertThat(request.get("type").textValue()).isEqualTo("application/json");
+            assertThat(request.at("/alert/session")).isEqualTo(ended.get("session"));
+            assertThat(json(get("/api/alerts")).get("alerts")).containsExactly(request.get("alert"));
+            assertThat(get("/metrics").body())
+                    .contains("lockstep_alerts_total 1.0", "lockstep_webhook_failures_total 0.0");
+            post("/api/dismiss", "{\"id\": " + ended.get("id") + "}");
+            assertThat(json(get("/api/alerts")).get("alerts")).isEmpty();
+        } finally {
+            hook.stop(0);
+        }
     }
 
     @Test
@@ -380,7 +463,12 @@ class LabServerTest {
             assertThat(ended.at("/alerts/0").textValue()).startsWith("latency.p99<1us CROSSED");
             assertThat(told.take())
                     .contains("raft-quorums, seed 1: latency.p99&lt;1us CROSSED", "[\"latency.p99<1us CROSSED");
-            assertThat(get("/metrics").body()).contains("lockstep_alerts_total 1.0", "lockstep_runs_started_total 1.0");
+            while (complaints.isEmpty()) {
+                Thread.onSpinWait();
+            }
+            assertThat(complaints).singleElement().asString().contains("did not receive an alert: HTTP status 500");
+            assertThat(get("/metrics").body())
+                    .contains("lockstep_alerts_total 1.0", "lockstep_runs_started_total 1.0", "lockstep_webhook_failures_total 1.0");
             assertThat(get("/report?run=" + ended.get("session").textValue() + "/0")
                             .body())
                     .contains("A THRESHOLD WAS CROSSED", "--threshold");

@@ -1,5 +1,9 @@
 package dev.lockstep.serve;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import com.google.common.collect.Maps;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -163,5 +167,38 @@ class ScenarioFormTest {
         assertThat(check("raft", Map.of(path, "{uniform: {min: 5ms, max: 15ms}}"))
                         .mistakes())
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "nodes|3,5|to try each value, run in a shell: lockstep sweep raft --set nodes=3,5",
+                "workload.openLoop.rate|1,000|write 1000",
+                "network.loss|0,5%|write 0.5%, or to try each value, run in a shell: lockstep sweep raft --set \"network.loss=0,5%\""
+            })
+    void aValueWithACommaGetsOnlyAdviceThatWorks(String path, String value, String advice) {
+        assertThat(check("raft", Map.of(path, value)).mistakes())
+                .extracting(ScenarioForm.FieldError::message)
+                .singleElement()
+                .asString()
+                .endsWith("without commas; " + advice);
+    }
+
+    @Test
+    void aLossWithoutAPercentSignIsSpelledOut() {
+        assertThat(check("raft", Map.of("network.loss", "1")).remarks().get("network.loss"))
+                .contains("a loss of 100 %", "write 1%");
+        assertThat(check("raft", Map.of("network.loss", "1%")).remarks()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"raft-quorums", "raft-across-regions", "pbft-across-regions"})
+    void eachCompositeValueCanBeSubmittedAsItIsShown(String scenario) {
+        Map<String, String> shown = check(scenario, Map.of()).values();
+        Map<String, String> composite = Maps.filterValues(shown, value -> value.matches("[{\\[].+[]}]"));
+
+        assertThat(composite).isNotEmpty();
+        assertThat(check(scenario, composite).values()).isEqualTo(shown);
     }
 }

@@ -57,7 +57,8 @@ public record SessionVerdict(String text, Tone tone, List<String> findings) {
     static SessionVerdict of(SessionRow session, Conclusion conclusion, List<String> findings, boolean isCrossed) {
         boolean stands = conclusion == Conclusion.FAILED
                 || conclusion == Conclusion.NO_VERDICT
-                || Objects.equals(session.exitCode(), conclusion.exitCode());
+                || Objects.equals(session.exitCode(), conclusion.exitCode())
+                || Objects.equals(session.exitCode(), Conclusion.PASSED.exitCode());
         return stands
                 ? of(conclusion, session.failed(), session.undecided(), isCrossed, findings)
                 : unfinished(howItEnded(session), session.failed(), findings);

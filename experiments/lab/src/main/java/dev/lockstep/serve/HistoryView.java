@@ -144,6 +144,7 @@ final class HistoryView {
     private static Optional<Page> storedPage(SessionRow session, HistoryStore store) {
         Optional<StoredRunResult> only = isOneRun(session) ? store.run(session.session() + "/0") : Optional.empty();
         return store.page(session)
+                .map(page -> StoredRunPage.withEnd(page, session, verdictOf(session, store)))
                 .map(page -> only.map(run -> StoredRunPage.repeating(page, run, session))
                         .orElse(page));
     }

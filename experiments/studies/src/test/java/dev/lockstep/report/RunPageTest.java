@@ -1,5 +1,9 @@
 package dev.lockstep.report;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import dev.lockstep.scenario.Run;
+import dev.lockstep.scenario.ProgressListener;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.metric.MetricRegistry;
@@ -64,6 +68,30 @@ class RunPageTest {
         assertThat(charts.get(0).series().get(0).points()).endsWith(Point.of(4, 0));
         assertThat(charts.get(1).series().get(0).points()).endsWith(Point.of(4, Double.NaN));
         assertThat(charts).extracting(Chart::bands).containsOnly(List.of(new Band("crash node 1 at 2s", 2, 4)));
+    }
+
+    /** The first time is plotted by short intervals, and the second by seconds. */
+    @ParameterizedTest
+    @ValueSource(longs = {8, 25})
+    void theChartsOfAStoppedRunEndWhereItEndedWithoutADrop(long seconds) {
+        Scenario scenario = Scenario.fromYaml("{protocol: raft, nodes: 1, duration: 10h, workload: {openLoop: {rate: 500}}}");
+        Run run = Runner.prepare(scenario, 1);
+        RunResult result = run.execute(ProgressListener.atEveryPosition((nowNanos, _, _) -> {
+            if (nowNanos > seconds * 1_000_000_000L) {
+                run.observedSimulation().stop();
+            }
+        }));
+
+        Page page = RunPage.of(scenario, result, Thresholds.none(), "");
+
+        List<? extends Block> charts = first(page, Multiples.class).panels();
+        Point last = ((Chart) charts.getFirst()).series().getFirst().points().getLast();
+        assertThat(last.x()).isEqualTo(result.virtualSeconds());
+        assertThat(last.y()).isBetween(300.0, 700.0);
+        assertThat(((Chart) charts.getLast()).series().getFirst().points())
+                .hasSizeGreaterThan(20)
+                .allMatch(point -> point.x() <= result.virtualSeconds());
+        assertThat(page.toString()).contains("was stopped early").doesNotContain("reproduce the fingerprint");
     }
 
     @Test

@@ -68,6 +68,22 @@ public final class StoredRunPage {
         return new Page(page.title(), page.subtitle(), sections);
     }
 
+    /** Returns the stored page of a session, which says so if it shows a pass, and the command was then killed or had an error. */
+    public static Page withEnd(Page page, SessionRow session, SessionVerdict verdict) {
+        List<Section> sections = new ArrayList<>(page.sections());
+        List<Block> first = new ArrayList<>(sections.getFirst().blocks());
+        boolean showsPass = first.stream().noneMatch(block -> block instanceof Banner banner && banner.tone() != Tone.GOOD);
+        if (showsPass && verdict.tone() != Tone.GOOD) {
+            first.addFirst(ofSession(session, verdict));
+            sections.set(0, new Section(sections.getFirst().heading(), first));
+        }
+        return new Page(page.title(), page.subtitle(), sections);
+    }
+
+    private static Banner ofSession(SessionRow session, SessionVerdict verdict) {
+        return new Banner(verdict.tone(), "its session (" + session.kind() + "): " + verdict.text());
+    }
+
     /** A session can fail for what none of its results shows, such as a regression, so its verdict is stated too. */
     private static List<Block> verdicts(RunThresholds thresholds, SessionRow session, SessionVerdict verdict) {
         List<Block> blocks = new ArrayList<>();
@@ -76,7 +92,7 @@ public final class StoredRunPage {
         }
         boolean isImplied = verdict.tone() == thresholds.tone() && session.runs() == 1;
         if (verdict.tone() != Tone.GOOD && !isImplied) {
-            blocks.add(new Banner(verdict.tone(), "its session (" + session.kind() + "): " + verdict.text()));
+            blocks.add(ofSession(session, verdict));
         } else if (verdict.tone() == Tone.GOOD && thresholds.tone() == Tone.BAD) {
             blocks.add(
                     new Banner(Tone.PLAIN, "its session (" + session.kind() + ") searched for the limit, and passed"));

@@ -1,5 +1,9 @@
 package dev.lockstep.views.page;
 
+import dev.lockstep.sweep.Estimate;
+import dev.lockstep.results.Frame;
+import dev.lockstep.views.chart.DataCharts;
+import dev.lockstep.page.Cell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.page.Chart;
@@ -170,6 +174,23 @@ class ChartScriptsTest {
     void aColourScaleHasTicksAndSaysIfItIsLogarithmic() throws Exception {
         assertThat(textsOfMap(10, 50)).containsSequence("10", "20", "30", "40", "50", "cost");
         assertThat(textsOfMap(2, 162)).containsSequence("2", "6", "18", "54", "162", "cost, log scale");
+    }
+
+    @Test
+    void aHeatMapMarksAnUnreliableValueAsItsTableDoes() throws Exception {
+        Estimate mean = new Estimate(3, 20, 1.0, 2.0);
+        Frame table = Frame.rowsOf(List.of("a", "b"))
+                .label("x", name -> name)
+                .label("y", _ -> "c")
+                .number("cost", "cost", name -> name.equals("a") ? mean : mean.marked(null, UNRELIABLE))
+                .build();
+
+        HeatMap map = DataCharts.heatMap(table, "x", "y", table.metrics().getFirst()).map();
+
+        assertThat(map.table().rows().getFirst()).extracting(Cell::text).endsWith("20", "20*");
+        assertThat(texts(ChartScripts.draw(map, new FigureNotes(List.of(), List.of(), List.of()), FigureStyle.DEFAULT).svg()))
+                .contains("20", "20*")
+                .anyMatch(text -> text.startsWith("* marks"));
     }
 
     private static List<String> textsOfMap(double low, double high) throws Exception {
