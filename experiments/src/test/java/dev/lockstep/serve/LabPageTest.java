@@ -143,12 +143,11 @@ class LabPageTest {
                     .evaluate(
                             "[...document.querySelectorAll('main input[type=checkbox]')].forEach(one => one.click())");
             type("text", "gossip");
-            press("Compare");
-            await("document.querySelectorAll('canvas').length === 2");
-            look("protocols", "tbody tr", "throughput", DESKTOP);
-            assertThat(textOf(".differences tbody tr")).isEqualTo("protocolgossipraft");
+            compare();
+            look("protocols", "thead tr", "throughput", DESKTOP);
+            assertThat(textOf("#part-2 tbody tr")).isEqualTo("protocolgossipraft");
 
-            browser().evaluate("history.back()");
+            browser().follow("document.querySelector('#site a')");
             assertThat(valueOf("text")).isEqualTo("gossip");
             assertThat(browser().complaints()).isEmpty();
         }
@@ -301,16 +300,28 @@ class LabPageTest {
         await("document.querySelectorAll('main input[type=checkbox]').length >= 2");
         page.evaluate(
                 "[...document.querySelectorAll('main input[type=checkbox]')].slice(0, 2).forEach(one => one.click())");
-        press("Compare");
-        await("document.querySelectorAll('canvas').length === 2");
-        look("compared", "h1", "Two runs", width);
+        compare();
+        look("compared", "h1", "raft-quorums A compared with raft-quorums B", width);
+        assertThat(page.evaluate("getComputedStyle(document.querySelector('.scroll'), '::before').display").asText())
+                .as("the hint that a table scrolls")
+                .isEqualTo(width == PHONE ? "block" : "none");
+        assertThat(page.evaluate(TOUCHING_LABELS)).isEmpty();
+        followLinksFromReport(width);
+    }
 
-        go("#/");
-        await("document.querySelector('main td a')");
-        page.evaluate("document.querySelector('main td a').click()");
-        await("[...document.querySelectorAll('main td a')].some(one => one.textContent === 'report')");
+    private static void followLinksFromReport(int width) throws Exception {
+        Browser page = browser();
+        // as in a new tab
+        page.evaluate("sessionStorage.removeItem('token')");
+        page.follow("document.querySelector('#site a')");
+        look("alert", ".alert a", "raft-quorums, seed 1", width);
+        press("Dismiss");
+        await("!document.querySelector('.alert')");
+
+        page.follow("document.querySelector('main td a')");
+        page.follow("document.querySelectorAll('#site a')[1]");
         look("session", "pre", "run raft-quorums --set shuffleTies=true", width);
-        page.follow("[...document.querySelectorAll('main td a')].find(one => one.textContent === 'report')");
+        page.follow("document.querySelector('main td a')");
         await("document.querySelector('h1')?.textContent === 'raft-quorums' && location.pathname === '/report'");
         assertThat(page.complaints()).isEmpty();
     }

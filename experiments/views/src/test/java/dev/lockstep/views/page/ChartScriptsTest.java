@@ -182,7 +182,7 @@ class ChartScriptsTest {
         Frame table = Frame.rowsOf(List.of("a", "b"))
                 .label("x", name -> name)
                 .label("y", _ -> "c")
-                .number("cost", "cost", name -> name.equals("a") ? mean : mean.marked(null, UNRELIABLE))
+                .number("cost", "cost", name -> name.equals("a") ? mean : mean.marked(null, Estimate.Unreliable.CLIFF))
                 .build();
 
         HeatMap map = DataCharts.heatMap(table, "x", "y", table.metrics().getFirst()).map();
