@@ -1,11 +1,11 @@
 package dev.lockstep.canary;
 
-import dev.lockstep.history.HistoryStore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.cli.Verbose;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.history.HistoryStore;
 import dev.lockstep.metric.Sent;
 import dev.lockstep.metric.Signal;
 import dev.lockstep.node.RuntimeRevision;
@@ -236,7 +236,8 @@ class StoredRunShortcutsTest {
             String page = report(session.get("session").asText() + "/0");
             assertThat(page).contains("their outcome is unknown", "No command repeats this run");
             assertThat(COMMAND.matcher(page).find()).isFalse();
-            assertThat(tones(session.get("session").asText())).hasSize(session.get("runs").asInt());
+            assertThat(tones(session.get("session").asText()))
+                    .hasSize(session.get("runs").asInt());
         }
         assertThat(record("history", "show").out).containsPattern("thresholds +unknown");
     }
@@ -430,7 +431,10 @@ class StoredRunShortcutsTest {
     private List<String> tones(String session) throws Exception {
         JsonNode table = json("/api/session?id=" + session).get("table");
         int outcome = table.get("columns").findValuesAsText("header").indexOf("outcome");
-        return table.get("rows").valueStream().map(row -> row.get(outcome).get("tone").asText()).toList();
+        return table.get("rows")
+                .valueStream()
+                .map(row -> row.get(outcome).get("tone").asText())
+                .toList();
     }
 
     private static List<String> words(String command) {

@@ -1,11 +1,5 @@
 package dev.lockstep.cli;
 
-import dev.lockstep.serve.LabServer;
-import dev.lockstep.recording.HistoryFiles;
-import dev.lockstep.store.CommandForm;
-import java.util.stream.Collectors;
-import java.net.URI;
-import com.google.common.io.Resources;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -16,11 +10,16 @@ import com.fasterxml.jackson.dataformat.csv.CsvSchema;
 import com.google.common.base.Splitter;
 import com.google.common.collect.Streams;
 import com.google.common.html.HtmlEscapers;
+import com.google.common.io.Resources;
 import com.google.common.primitives.Doubles;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.recording.HistoryFiles;
+import dev.lockstep.serve.LabServer;
+import dev.lockstep.store.CommandForm;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.math.BigDecimal;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +31,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;

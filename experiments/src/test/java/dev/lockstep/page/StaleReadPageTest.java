@@ -1,20 +1,21 @@
 package dev.lockstep.page;
 
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Path;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-import dev.lockstep.scenario.Scenario;
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import java.io.IOException;
+import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.Scenario;
 import dev.lockstep.story.Recording;
-import dev.lockstep.scenario.ProgressListener;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The first screen of a stale read has its cause, for each built-in protocol. */
 @Tag("browser")
@@ -45,12 +46,19 @@ class StaleReadPageTest {
             for (int width : new int[] {400, 1_280}) {
                 browser.open(page, width, false);
                 await(browser, "document.documentElement.dataset.drawn");
-                assertThat(browser.evaluate("cause.getBoundingClientRect().bottom < innerHeight").asBoolean()).isTrue();
-                assertThat(browser.evaluate("document.documentElement.scrollWidth").asInt()).isEqualTo(width);
+                assertThat(browser.evaluate("cause.getBoundingClientRect().bottom < innerHeight")
+                                .asBoolean())
+                        .isTrue();
+                assertThat(browser.evaluate("document.documentElement.scrollWidth")
+                                .asInt())
+                        .isEqualTo(width);
             }
-            Matcher cause = Pattern.compile("Stale read: get (k\\d+) .* missed put \\1 .* had reached node \\d.* answered by node \\d.*")
+            Matcher cause = Pattern.compile(
+                            "Stale read: get (k\\d+) .* missed put \\1 .* had reached node \\d.* answered by node \\d.*")
                     .matcher(browser.evaluate("cause.textContent").asText());
-            assertThat(cause.matches()).as(browser.evaluate("cause.textContent").asText()).isTrue();
+            assertThat(cause.matches())
+                    .as(browser.evaluate("cause.textContent").asText())
+                    .isTrue();
             assertThat(browser.evaluate("summary.innerText").asText())
                     .contains("put " + cause.group(1))
                     .doesNotContain("with no value");
@@ -75,7 +83,12 @@ class StaleReadPageTest {
         for (long seed = 1; seed <= 50; seed++) {
             RunResult result = Runner.run(scenario, seed);
             if (!result.held()) {
-                Recording.of(scenario, seed, result.violations().getFirst(), Recording.USUAL_EVENTS, ProgressListener.NONE)
+                Recording.of(
+                                scenario,
+                                seed,
+                                result.violations().getFirst(),
+                                Recording.USUAL_EVENTS,
+                                ProgressListener.NONE)
                         .write(page, Recording.USUAL_EVENTS);
                 return page;
             }

@@ -1,26 +1,27 @@
 package dev.lockstep.released;
 
-import org.junit.jupiter.api.Test;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.io.IOException;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
-import java.util.ArrayList;
-import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import dev.lockstep.data.LockstepMapper;
+
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.history.StoredPage;
-import dev.lockstep.page.Page;
 import dev.lockstep.page.Block;
-import dev.lockstep.page.Section;
-import dev.lockstep.page.Headlines;
-import dev.lockstep.page.Facts;
 import dev.lockstep.page.Fact;
+import dev.lockstep.page.Facts;
 import dev.lockstep.page.Folded;
+import dev.lockstep.page.Headlines;
+import dev.lockstep.page.Page;
+import dev.lockstep.page.Section;
 import dev.lockstep.views.page.Pages;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 
 /** The pages in a user's run database have the names of records and components, which must therefore stay readable. */
 class StoredPageTest {
@@ -31,7 +32,9 @@ class StoredPageTest {
     void everyKindOfBlockIsReadAsItWasWritten() {
         Page page = everyBlock();
 
-        assertThat(page.sections().stream().flatMap(section -> section.blocks().stream()).<Class<?>>map(Block::getClass))
+        assertThat(page.sections().stream()
+                        .flatMap(section -> section.blocks().stream())
+                        .<Class<?>>map(Block::getClass))
                 .contains(Block.class.getPermittedSubclasses());
         assertThat(StoredPage.read(StoredPage.of(page).toString())).isEqualTo(page);
     }
@@ -41,14 +44,16 @@ class StoredPageTest {
     void aPageOfAnEarlierReleaseOpensWhole() throws IOException {
         String stored = Files.readString(RELEASED);
 
-        JsonNode again = LockstepMapper.json().readTree(StoredPage.of(StoredPage.read(stored)).toString());
+        JsonNode again = LockstepMapper.json()
+                .readTree(StoredPage.of(StoredPage.read(stored)).toString());
 
         assertContains(again, LockstepMapper.json().readTree(stored));
     }
 
     @Test
     void aMissingListIsEmptyAndAnUnknownBlockIsRejected() {
-        assertThat(StoredPage.read("{\"title\": \"a\", \"subtitle\": \"\"}").sections()).isEmpty();
+        assertThat(StoredPage.read("{\"title\": \"a\", \"subtitle\": \"\"}").sections())
+                .isEmpty();
         assertThatThrownBy(() -> StoredPage.read("{\"sections\": [{\"blocks\": [{\"block\": \"Video\"}]}]}"))
                 .isInstanceOf(InvalidInputException.class)
                 .hasMessageContaining("cannot be shown by this release");

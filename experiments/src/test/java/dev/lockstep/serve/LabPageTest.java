@@ -302,7 +302,8 @@ class LabPageTest {
                 "[...document.querySelectorAll('main input[type=checkbox]')].slice(0, 2).forEach(one => one.click())");
         compare();
         look("compared", "h1", "raft-quorums A compared with raft-quorums B", width);
-        assertThat(page.evaluate("getComputedStyle(document.querySelector('.scroll'), '::before').display").asText())
+        assertThat(page.evaluate("getComputedStyle(document.querySelector('.scroll'), '::before').display")
+                        .asText())
                 .as("the hint that a table scrolls")
                 .isEqualTo(width == PHONE ? "block" : "none");
         assertThat(page.evaluate(TOUCHING_LABELS)).isEmpty();

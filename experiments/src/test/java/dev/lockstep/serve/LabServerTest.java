@@ -1,10 +1,10 @@
 package dev.lockstep.serve;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Splitter;
 import com.sun.net.httpserver.HttpServer;
 import dev.lockstep.cli.CapturedOutput;
@@ -282,7 +282,9 @@ class LabServerTest {
         JsonNode ended = ended(started);
 
         assertThat(running.at("/verdict/text").textValue()).isEqualTo("running");
-        assertThat(running.get("summary").toString()).contains("latency.p99<1h", "so far").doesNotContain("GOOD");
+        assertThat(running.get("summary").toString())
+                .contains("latency.p99<1h", "so far")
+                .doesNotContain("GOOD");
         assertThat(ended.at("/verdict/text").textValue()).isEqualTo("interrupted");
         stop();
         start(null);
@@ -325,7 +327,9 @@ class LabServerTest {
     /** Runs a protocol for a few seconds, and returns the id of the run. */
     private String run(String protocol, String field) throws Exception {
         String body = "{\"scenario\": \"%s\", \"fields\": {\"duration\": \"4s\", \"workload.rate\": \"50\", %s}}";
-        return ended(post("/api/start", body.formatted(protocol, field))).get("session").textValue() + "/0";
+        return ended(post("/api/start", body.formatted(protocol, field)))
+                        .get("session")
+                        .textValue() + "/0";
     }
 
     private JsonNode percentiles(String report) throws Exception {
@@ -468,7 +472,10 @@ class LabServerTest {
             }
             assertThat(complaints).singleElement().asString().contains("did not receive an alert: HTTP status 500");
             assertThat(get("/metrics").body())
-                    .contains("lockstep_alerts_total 1.0", "lockstep_runs_started_total 1.0", "lockstep_webhook_failures_total 1.0");
+                    .contains(
+                            "lockstep_alerts_total 1.0",
+                            "lockstep_runs_started_total 1.0",
+                            "lockstep_webhook_failures_total 1.0");
             assertThat(get("/report?run=" + ended.get("session").textValue() + "/0")
                             .body())
                     .contains("A THRESHOLD WAS CROSSED", "--threshold");

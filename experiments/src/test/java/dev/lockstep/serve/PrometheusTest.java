@@ -1,27 +1,28 @@
 package dev.lockstep.serve;
 
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.data.LockstepMapper;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Path;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.net.URI;
-import com.fasterxml.jackson.databind.JsonNode;
-import static org.assertj.core.api.Assertions.assertThat;
-import java.io.IOException;
-import org.junit.jupiter.api.Assumptions;
-import java.io.BufferedReader;
-import java.nio.charset.StandardCharsets;
-import java.util.regex.Pattern;
 import java.util.regex.Matcher;
-import dev.lockstep.data.LockstepMapper;
-import java.net.URLEncoder;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A real Prometheus scrapes a run in progress, with the configuration that the manual gives. Both listen only on loopback. */
 @Tag("slow")
@@ -55,7 +56,8 @@ class PrometheusTest {
         try (LabServer server =
                 new LabServer(new LabServer.Settings(LOOPBACK, 0, null, 1, null), List.of(), Map.of(), _ -> {})) {
             String target = LOOPBACK + ":" + server.port();
-            Path file = Files.writeString(folder.resolve("prometheus.yml"), CONFIGURATION.formatted(server.token(), target));
+            Path file = Files.writeString(
+                    folder.resolve("prometheus.yml"), CONFIGURATION.formatted(server.token(), target));
             Process prometheus = startPrometheus(file);
             try {
                 URI api = URI.create("http://" + addressOf(prometheus) + "/api/v1/");
@@ -65,7 +67,8 @@ class PrometheusTest {
 
                 assertThat(crossed.at("/0/metric/threshold").asText()).isEqualTo(THRESHOLD);
                 assertThat(crossed.at("/0/metric/scenario").asText()).isEqualTo(NAME);
-                assertThat(await(api, "lockstep_run_latency_p99_seconds > 0 < 1")).hasSize(1);
+                assertThat(await(api, "lockstep_run_latency_p99_seconds > 0 < 1"))
+                        .hasSize(1);
                 assertThat(await(api, "{__name__=~'lockstep_.*'}").findValuesAsText("__name__"))
                         .containsExactlyInAnyOrder(
                                 "lockstep_runs_started_total",
@@ -76,7 +79,10 @@ class PrometheusTest {
                                 "lockstep_run_latency_p99_seconds",
                                 "lockstep_run_threshold_crossed",
                                 "lockstep_heap_used_bytes");
-                assertThat(await(api, "up{job='without-token'}").at("/0/value/1").asText()).isEqualTo("0");
+                assertThat(await(api, "up{job='without-token'}")
+                                .at("/0/value/1")
+                                .asText())
+                        .isEqualTo("0");
             } finally {
                 prometheus.destroyForcibly().waitFor();
             }
@@ -134,7 +140,8 @@ class PrometheusTest {
             // until it has started, Prometheus responds with 503
             if (response.statusCode() != 503) {
                 assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
-                JsonNode result = LockstepMapper.json().readTree(response.body()).at("/data/result");
+                JsonNode result =
+                        LockstepMapper.json().readTree(response.body()).at("/data/result");
                 if (!result.isEmpty()) {
                     return result;
                 }

@@ -87,8 +87,7 @@ final class Trial {
             experiment.accept(part);
             part.values.forEach((criterion, value) ->
                     values.merge(criterion, value.dividedBy(count), (sum, next) -> sum.combine(next, Double::sum)));
-            part.absent.forEach((criterion, reason) ->
-                    absent.merge(criterion, reason, Absence::or));
+            part.absent.forEach((criterion, reason) -> absent.merge(criterion, reason, Absence::or));
             runs.addAll(part.runs);
             caveats.putAll(part.caveats);
             staleness = staleness.plus(part.staleness);

@@ -41,7 +41,8 @@ class ScorecardLoadTest {
 
     private static double value(Trial trial, Criterion row) {
         Measured value = trial.values.get(row);
-        return Objects.requireNonNull(value, String.valueOf(trial.absent.get(row))).value();
+        return Objects.requireNonNull(value, String.valueOf(trial.absent.get(row)))
+                .value();
     }
 
     @ParameterizedTest

@@ -160,13 +160,15 @@ final class DataFlowText {
         OtherKeys others = new OtherKeys(recording);
         List<ObservedEvent> ofOwnKey =
                 described.stream().filter(emitted -> !others.concern(emitted)).toList();
-        List<String> clauses = (ofOwnKey.isEmpty() ? described : ofOwnKey).stream()
-                .sorted(Comparator.comparing(emitted -> !recording.isMajor(emitted) && !isRelated(emitted, -1)))
-                .limit(MAX_EMITTED)
-                .sorted(Comparator.comparingLong(ObservedEvent::number))
-                .map(emitted ->
-                        emitted.node() == event.node() ? clause(emitted).orElseThrow() : formatter.sentence(emitted))
-                .toList();
+        List<String> clauses = (ofOwnKey.isEmpty() ? described : ofOwnKey)
+                .stream()
+                        .sorted(Comparator.comparing(emitted -> !recording.isMajor(emitted) && !isRelated(emitted, -1)))
+                        .limit(MAX_EMITTED)
+                        .sorted(Comparator.comparingLong(ObservedEvent::number))
+                        .map(emitted -> emitted.node() == event.node()
+                                ? clause(emitted).orElseThrow()
+                                : formatter.sentence(emitted))
+                        .toList();
         return withRest(clauses, described.size(), "event");
     }
 

@@ -1,6 +1,5 @@
 package dev.lockstep.story;
 
-import org.jspecify.annotations.Nullable;
 import com.google.common.collect.Sets;
 import dev.lockstep.state.ContentText;
 import dev.lockstep.state.StateHistory;
@@ -13,6 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The causal slice and the state of the nodes, serialized for the page's script. Events are identified by their numbers.
@@ -78,7 +78,10 @@ record DiagramState(
                 recording.timeline().map(DataTimeline::decisiveEvent).orElse(0L),
                 slice,
                 others.key(),
-                flow.slice().stream().filter(others::concern).map(Dispatch::event).toList(),
+                flow.slice().stream()
+                        .filter(others::concern)
+                        .map(Dispatch::event)
+                        .toList(),
                 flow.origins().stream()
                         .map(origin -> new Origin(
                                 origin.value(),

@@ -1,6 +1,5 @@
 package dev.lockstep.story;
 
-import java.util.function.LongPredicate;
 import dev.lockstep.control.Decision;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.fault.Fault;
@@ -34,6 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** Describes observed events in English: lifecycle, fault, client and administration events, and the protocol's own. */

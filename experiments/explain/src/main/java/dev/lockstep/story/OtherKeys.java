@@ -1,10 +1,10 @@
 package dev.lockstep.story;
 
-import org.jspecify.annotations.Nullable;
+import dev.lockstep.state.Parts;
 import dev.lockstep.trace.Dispatch;
 import java.util.Set;
 import java.util.TreeSet;
-import dev.lockstep.state.Parts;
+import org.jspecify.annotations.Nullable;
 
 /** Recognizes what concerns only other keys than that of a violation of linearizability. For any other violation, nothing does. */
 final class OtherKeys {

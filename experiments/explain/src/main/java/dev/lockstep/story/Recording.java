@@ -1,8 +1,5 @@
 package dev.lockstep.story;
 
-import java.util.Set;
-import java.util.TreeSet;
-import dev.lockstep.protocol.ClientEvent;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
@@ -16,6 +13,7 @@ import dev.lockstep.hosting.ApplicationEvent;
 import dev.lockstep.hosting.AssertionEvent;
 import dev.lockstep.measure.LinearizableClients;
 import dev.lockstep.node.Internal;
+import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Telling;
 import dev.lockstep.scenario.Capabilities;
@@ -36,7 +34,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -97,7 +97,11 @@ public final class Recording {
         this.progress = progress;
         this.cluster = run.scenario().cluster();
         this.groups = GroupIds.of(run.scenario().groups(), cluster);
-        this.formatter = new EventFormatter(run.scenario(), digests, recorder.deviations(), id -> reads.get().contains(id));
+        this.formatter = new EventFormatter(
+                run.scenario(),
+                digests,
+                recorder.deviations(),
+                id -> reads.get().contains(id));
     }
 
     /**

@@ -146,7 +146,8 @@ final class SpaceTimeDiagram {
 
     private static String cause(Recording recording) {
         return StaleRead.of(recording)
-                .map(read -> "\n<p id=\"cause\">" + escaped(ContentText.truncated(read.text(), MAX_TEXT_LENGTH)) + "</p>")
+                .map(read ->
+                        "\n<p id=\"cause\">" + escaped(ContentText.truncated(read.text(), MAX_TEXT_LENGTH)) + "</p>")
                 .orElse("");
     }
 

@@ -1,16 +1,16 @@
 package dev.lockstep.story;
 
-import java.util.Optional;
-import java.util.List;
-import java.util.Set;
-import java.util.LinkedHashSet;
-import java.util.ArrayList;
-import java.util.stream.Collectors;
+import dev.lockstep.data.NumberFormats;
+import dev.lockstep.protocol.KeyValueOperation;
 import dev.lockstep.protocol.Outcome;
 import dev.lockstep.protocol.Value;
-import dev.lockstep.protocol.KeyValueOperation;
 import dev.lockstep.trace.Dispatch;
-import dev.lockstep.data.NumberFormats;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** A read that missed an earlier write. Its page leads with where that write had got to, and who answered the read. */
 final class StaleRead {
@@ -29,13 +29,17 @@ final class StaleRead {
 
     /** Returns the stale read of a run, if that is its violation. */
     static Optional<StaleRead> of(Recording recording) {
-        return recording.conflict().flatMap(conflict -> conflict.shown().stream()
-                .filter(read -> conflict.isUnexplained(read) && read.operation().isReadOnly() && read.response() != null)
-                .findFirst()
-                .flatMap(read -> conflict.shown().reversed().stream()
-                        .filter(write -> isMissed(write, read, conflict))
+        return recording
+                .conflict()
+                .flatMap(conflict -> conflict.shown().stream()
+                        .filter(read -> conflict.isUnexplained(read)
+                                && read.operation().isReadOnly()
+                                && read.response() != null)
                         .findFirst()
-                        .map(write -> new StaleRead(recording, write, read))));
+                        .flatMap(read -> conflict.shown().reversed().stream()
+                                .filter(write -> isMissed(write, read, conflict))
+                                .findFirst()
+                                .map(write -> new StaleRead(recording, write, read))));
     }
 
     /** A write must be visible once it has completed, or another read has returned its value. */

@@ -17,7 +17,6 @@ import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.node.Internal;
 import dev.lockstep.page.Block;
 import dev.lockstep.page.Page;
-import dev.lockstep.page.Section;
 import dev.lockstep.store.CommandForm;
 import java.util.List;
 import java.util.function.UnaryOperator;

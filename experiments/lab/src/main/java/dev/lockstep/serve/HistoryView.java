@@ -1,7 +1,6 @@
 package dev.lockstep.serve;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.lockstep.history.StoredPage;
 import com.google.common.collect.Lists;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.history.HistoryFilter;
@@ -10,13 +9,13 @@ import dev.lockstep.history.RunRow;
 import dev.lockstep.history.SessionList;
 import dev.lockstep.history.SessionRow;
 import dev.lockstep.history.SessionVerdict;
+import dev.lockstep.history.StoredPage;
 import dev.lockstep.history.StoredRunResult;
 import dev.lockstep.history.report.HistoryReport;
 import dev.lockstep.history.report.RunComparison;
 import dev.lockstep.history.report.SessionReport;
 import dev.lockstep.history.report.StoredRunPage;
 import dev.lockstep.page.Page;
-import dev.lockstep.page.Table;
 import dev.lockstep.recording.HistoryFiles;
 import dev.lockstep.results.FrameText;
 import java.time.Duration;
@@ -52,10 +51,12 @@ final class HistoryView {
      * @param table a row for each
      * @param reports the ids of those that have a stored page
      */
-    record Sessions(List<SessionRow> sessions, Map<String, SessionVerdict> verdicts, JsonNode table, Set<String> reports) {
+    record Sessions(
+            List<SessionRow> sessions, Map<String, SessionVerdict> verdicts, JsonNode table, Set<String> reports) {
 
         static Sessions of(SessionList list, Map<String, Number> medians, Set<String> reports) {
-            return new Sessions(list.sessions(), list.verdicts(), StoredPage.of(HistoryReport.withMedians(list, medians)), reports);
+            return new Sessions(
+                    list.sessions(), list.verdicts(), StoredPage.of(HistoryReport.withMedians(list, medians)), reports);
         }
     }
 

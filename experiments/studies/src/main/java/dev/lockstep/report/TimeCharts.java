@@ -1,17 +1,14 @@
 package dev.lockstep.report;
 
-import dev.lockstep.kernel.StopReason;
-import dev.lockstep.page.AxisRange;
-import java.math.BigDecimal;
-import java.math.MathContext;
-import java.math.RoundingMode;
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
 import dev.lockstep.data.NumberFormats;
+import dev.lockstep.kernel.StopReason;
 import dev.lockstep.measure.ClusterOverTime;
 import dev.lockstep.measure.LagOverTime;
 import dev.lockstep.measure.LatencyInterval;
 import dev.lockstep.measure.LatencyOverTime;
+import dev.lockstep.page.AxisRange;
 import dev.lockstep.page.Band;
 import dev.lockstep.page.Block;
 import dev.lockstep.page.Chart;
@@ -28,6 +25,9 @@ import dev.lockstep.results.TextTable;
 import dev.lockstep.scenario.FaultWindow;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.RunResult;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -97,7 +97,9 @@ public final class TimeCharts {
 
     /** The end of an axis is also a label, so it has three digits. */
     private static double roundedUp(double end) {
-        return BigDecimal.valueOf(end).round(new MathContext(3, RoundingMode.UP)).doubleValue();
+        return BigDecimal.valueOf(end)
+                .round(new MathContext(3, RoundingMode.UP))
+                .doubleValue();
     }
 
     /** Converts seconds to the unit of the time axis. */

@@ -1,9 +1,5 @@
 package dev.lockstep.report;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-import dev.lockstep.scenario.Run;
-import dev.lockstep.scenario.ProgressListener;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.metric.MetricRegistry;
@@ -23,6 +19,8 @@ import dev.lockstep.page.Table;
 import dev.lockstep.page.Tone;
 import dev.lockstep.runlog.RunLog;
 import dev.lockstep.scenario.CheckSummary;
+import dev.lockstep.scenario.ProgressListener;
+import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
@@ -34,6 +32,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RunPageTest {
 
@@ -74,7 +74,8 @@ class RunPageTest {
     @ParameterizedTest
     @ValueSource(longs = {8, 25})
     void theChartsOfAStoppedRunEndWhereItEndedWithoutADrop(long seconds) {
-        Scenario scenario = Scenario.fromYaml("{protocol: raft, nodes: 1, duration: 10h, workload: {openLoop: {rate: 500}}}");
+        Scenario scenario =
+                Scenario.fromYaml("{protocol: raft, nodes: 1, duration: 10h, workload: {openLoop: {rate: 500}}}");
         Run run = Runner.prepare(scenario, 1);
         RunResult result = run.execute(ProgressListener.atEveryPosition((nowNanos, _, _) -> {
             if (nowNanos > seconds * 1_000_000_000L) {

@@ -72,7 +72,8 @@ public final class StoredRunPage {
     public static Page withEnd(Page page, SessionRow session, SessionVerdict verdict) {
         List<Section> sections = new ArrayList<>(page.sections());
         List<Block> first = new ArrayList<>(sections.getFirst().blocks());
-        boolean showsPass = first.stream().noneMatch(block -> block instanceof Banner banner && banner.tone() != Tone.GOOD);
+        boolean showsPass =
+                first.stream().noneMatch(block -> block instanceof Banner banner && banner.tone() != Tone.GOOD);
         if (showsPass && verdict.tone() != Tone.GOOD) {
             first.addFirst(ofSession(session, verdict));
             sections.set(0, new Section(sections.getFirst().heading(), first));

@@ -1,11 +1,11 @@
 package dev.lockstep.study.scorecard;
 
-import dev.lockstep.scorecard.Absence;
 import static dev.lockstep.scorecard.Criterion.LATENCY_P50;
 import static dev.lockstep.scorecard.Criterion.LOST_WRITES;
 import static dev.lockstep.scorecard.Criterion.THROUGHPUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.scorecard.Absence;
 import dev.lockstep.scorecard.Criterion;
 import dev.lockstep.scorecard.Disruption;
 import dev.lockstep.scorecard.Score;

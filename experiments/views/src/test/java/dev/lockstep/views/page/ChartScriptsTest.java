@@ -1,11 +1,8 @@
 package dev.lockstep.views.page;
 
-import dev.lockstep.sweep.Estimate;
-import dev.lockstep.results.Frame;
-import dev.lockstep.views.chart.DataCharts;
-import dev.lockstep.page.Cell;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.page.Cell;
 import dev.lockstep.page.Chart;
 import dev.lockstep.page.ChartAxis;
 import dev.lockstep.page.FigureNotes;
@@ -13,6 +10,9 @@ import dev.lockstep.page.Form;
 import dev.lockstep.page.HeatMap;
 import dev.lockstep.page.Point;
 import dev.lockstep.page.Series;
+import dev.lockstep.results.Frame;
+import dev.lockstep.sweep.Estimate;
+import dev.lockstep.views.chart.DataCharts;
 import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.List;
@@ -185,10 +185,12 @@ class ChartScriptsTest {
                 .number("cost", "cost", name -> name.equals("a") ? mean : mean.marked(null, Estimate.Unreliable.CLIFF))
                 .build();
 
-        HeatMap map = DataCharts.heatMap(table, "x", "y", table.metrics().getFirst()).map();
+        HeatMap map =
+                DataCharts.heatMap(table, "x", "y", table.metrics().getFirst()).map();
 
         assertThat(map.table().rows().getFirst()).extracting(Cell::text).endsWith("20", "20*");
-        assertThat(texts(ChartScripts.draw(map, new FigureNotes(List.of(), List.of(), List.of()), FigureStyle.DEFAULT).svg()))
+        assertThat(texts(ChartScripts.draw(map, new FigureNotes(List.of(), List.of(), List.of()), FigureStyle.DEFAULT)
+                        .svg()))
                 .contains("20", "20*")
                 .anyMatch(text -> text.startsWith("* marks"));
     }
