@@ -24,9 +24,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class StaleReadPageTest {
 
     private static final String SCENARIO = """
-        {nodes: 4, duration: 2500ms, checks: {linearizability: true}, %s,
+        {nodes: 4, duration: 4s, checks: {linearizability: true, invariants: false}, %s,
          network: {topology: {mesh: {delay: {uniform: {min: 1ms, max: 40ms}}}}},
-         workload: {openLoop: {rate: 150, operations: {keys: {count: 12}}}}}
+         workload: {openLoop: {rate: 80, operations: {keys: {count: 12}}}}}
         """;
 
     @TempDir
@@ -37,7 +37,7 @@ class StaleReadPageTest {
             strings = {
                 "protocol: gossip",
                 "protocol: raft, options: {reads: {mode: LOCAL_STALE}}",
-                "protocol: pbft, options: {optimizations: {readOnly: true}, clients: {replyQuorum: 1}}"
+                "protocol: pbft, faults: [crash: {node: [0, 1, 2, 3], at: 1500ms, lasts: 100ms, disk: WIPE}]"
             })
     void itNamesTheWriteTheNodesThatItReachedAndTheNodeThatAnswered(String protocol) throws Exception {
         Path page = pageOfStaleRead(Scenario.fromYaml(SCENARIO.formatted(protocol)));
@@ -54,7 +54,7 @@ class StaleReadPageTest {
                         .isEqualTo(width);
             }
             Matcher cause = Pattern.compile(
-                            "Stale read: get (k\\d+) .* missed put \\1 .* had reached node \\d.* answered by node \\d.*")
+                            "Stale read: get (k\\d+) .* missed put \\1 .* came from node \\d.* had reached node \\d.*")
                     .matcher(browser.evaluate("cause.textContent").asText());
             assertThat(cause.matches())
                     .as(browser.evaluate("cause.textContent").asText())

@@ -72,23 +72,10 @@ final class StaleRead {
         if (response == null || !recording.cluster().isReplica(response.from())) {
             return missed;
         }
-        List<Integer> answering = answering(response);
         List<Integer> reached = reached(response.cause());
-        return missed + (reached.isEmpty() ? "" : " By then, the write had reached " + names(reached) + ".")
-                + " The read was answered by " + names(answering) + ".";
-    }
-
-    /** Returns the replicas whose replies the client had by the one that completed the read. */
-    private List<Integer> answering(Dispatch response) {
-        int bit = bitOf(read);
-        return recording.graph().backFrom(response.node(), response.event()).stream()
-                .takeWhile(event -> event.event() >= read.invocation().event())
-                .filter(event -> event.event() == response.event() || carries(event, bit))
-                .map(Dispatch::from)
-                .filter(recording.cluster()::isReplica)
-                .distinct()
-                .sorted()
-                .toList();
+        return missed + " The reply that completed the read came from "
+                + recording.formatter().name(response.from()) + "."
+                + (reached.isEmpty() ? "" : " When that was sent, the write had reached " + names(reached) + ".");
     }
 
     /** Returns the replicas that had received the write up to an event, in that order. None is known unless its whole way is retained. */

@@ -240,11 +240,11 @@ async function session(id, from = "0", notPassed = "") {
   const answer = await ask("/api/session?" + new URLSearchParams({id, from, ...(notPassed ? {notPassed} : {})}));
   const one = answer.session;
   const at = (first, filter) => sessionLink(id) + "/" + first + "/" + filter;
-  const columns = [{name: ""}, {name: "run"}, ...optional("clock"), {name: "seed"}, {name: "outcome"}, {name: "op/s"}, {name: "p50 (ms)"}, {name: "p99 (ms)"}];
+  const columns = [{name: ""}, {name: "scenario"}, ...optional("clock"), {name: "seed"}, {name: "outcome"}, {name: "op/s"}, {name: "p50 (ms)"}, {name: "p99 (ms)"}];
   const row = (cells, index) => {
     const name = cells.scenario.textContent + " " + cells.parameters.textContent;
     return {...cells, "": choice(answer.runs[index], name + " seed " + cells.seed.textContent),
-      run: [link(reportLink({run: answer.runs[index]}), cells.scenario.textContent), h("small", {class: "settings"}, cells.parameters.textContent)]};
+      scenario: [link(reportLink({run: answer.runs[index]}), cells.scenario.textContent), h("small", {class: "settings"}, cells.parameters.textContent)]};
   };
   return [h("h1", {}, one.subject),
     facts({outcome: toned(answer.verdict), command: one.kind,
