@@ -69,7 +69,8 @@ class StaleReadPageTest {
                     .isTrue();
             assertThat(browser.evaluate("[...document.querySelectorAll('.step code')].map(one => one.textContent)"))
                     .extracting(JsonNode::asText)
-                    .filteredOn(content -> content.matches(".*\\b(put|get) k\\d.*"))
+                    // the text of a batch may name only its first key
+                    .filteredOn(content -> content.matches("\\[[^\\[]*operation=(put|get) k\\d.*"))
                     .isNotEmpty()
                     .allMatch(content -> content.matches(".*\\b" + cause.group(1) + "\\b.*"), "names the key");
             assertThat(browser.complaints()).isEmpty();

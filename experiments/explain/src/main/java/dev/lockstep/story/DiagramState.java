@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param decisive the decisive event of a failure of whole servers, on which the page then opens; otherwise 0
  * @param slice the events of the causal slice, most relevant first
  * @param key the key of a violation of linearizability, or null
- * @param ofOtherKeys the events of the slice that concern only other keys
+ * @param ofOtherKeys the events of the slice, and their causes, that concern only other keys
  * @param recorded the events after which the state is known
  * @param notes the protocol events of each recorded event
  * @param keyFields the paths of the fields that best summarize a node, best first

@@ -1,5 +1,7 @@
 package dev.lockstep.story;
 
+import dev.lockstep.protocol.KeyValueOperation;
+import dev.lockstep.state.Digests;
 import dev.lockstep.state.Parts;
 import dev.lockstep.trace.Dispatch;
 import java.util.Set;
@@ -45,6 +47,12 @@ final class OtherKeys {
         Parts.visit(content, (field, part) -> {
             if (field.equals("key") && part instanceof String text) {
                 named.add(text);
+            } else if (part instanceof Long digest && Digests.isDigest(field, part)) {
+                for (Object command : recording.digests().commands(digest)) {
+                    if (command instanceof KeyValueOperation operation) {
+                        named.add(operation.key());
+                    }
+                }
             }
             return true;
         });

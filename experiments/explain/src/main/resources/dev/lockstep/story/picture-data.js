@@ -110,7 +110,7 @@ function addState(run, state) {
   run.decisive = run.indexOf(state.decisive);
   run.isSegment = (event) => run.kinds[run.kind[event]].type === "MESSAGE" && /^Tcp[A-Z]/.test(run.kinds[run.kind[event]].name);
   run.slice = state.slice.map(run.indexOf).filter((event) => event >= 0);
-  run.keySteps = state.slice.filter((number) => !state.ofOtherKeys.includes(number)).map(run.indexOf).filter((event) => event >= 0);
+  run.ofOtherKeys = new Set(state.ofOtherKeys.map(run.indexOf));
   run.notes = (event) => state.notes[run.number[event]] ?? marks.get(event) ?? [];
   run.undeliveredBy = (event) => undelivered.get(run.number[event]) ?? [];
 }

@@ -11,8 +11,10 @@ const KEY_STEPS = 30;
 /** Returns the events that the step buttons visit: the most relevant of the slice, and the senders of their messages. */
 function stepsOf(view) {
   const { run } = view;
-  const steps = (view.detail === KEY_STEPS ? run.keySteps : run.slice).slice(0, run.state.decisive > 0 ? undefined : view.detail);
-  return new Set([...steps, ...steps.filter((event) => isRemote(run, event) && !isFolded(run, event)).map((event) => run.cause[event]), ...view.unfolded].filter((event) => event >= 0));
+  const isWanted = (event) => view.detail !== KEY_STEPS || !run.ofOtherKeys.has(event);
+  const steps = run.slice.filter(isWanted).slice(0, run.state.decisive > 0 ? undefined : view.detail);
+  const senders = steps.filter((event) => isRemote(run, event) && !isFolded(run, event)).map((event) => run.cause[event]);
+  return new Set([...steps, ...senders.filter(isWanted), ...view.unfolded].filter((event) => event >= 0));
 }
 
 /** Returns whether an event is a TCP segment that the page does not list. */
