@@ -44,18 +44,18 @@ class SpooledSessionProperties {
         assertThatThrownBy(() -> read(damaged))
                 .isInstanceOf(InvalidInputException.class)
                 .hasMessageContaining(
-                        ", line 3: the line must be a session, scenario, run, thresholds, verdict or end record");
+                        ", line 3: the line must be a session, scenario, run, thresholds, verdict, page or end record");
     }
 
     @Example
     void aFileOfANewerVersionIsRefused() {
         String text = new String(WHOLE, StandardCharsets.UTF_8);
         byte[] newer =
-                text.replace("\"formatVersion\":2", "\"formatVersion\":3").getBytes(StandardCharsets.UTF_8);
+                text.replace("\"formatVersion\":3", "\"formatVersion\":4").getBytes(StandardCharsets.UTF_8);
         assertThatThrownBy(() -> read(newer))
                 .isInstanceOf(InvalidInputException.class)
-                .hasMessageContaining("formatVersion=3")
-                .hasMessageContaining("supports versions up to 2");
+                .hasMessageContaining("formatVersion=4")
+                .hasMessageContaining("supports versions up to 3");
     }
 
     private static byte[] sessionOfFiveRuns() {

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,6 +80,7 @@ record DiagramState(
                 slice,
                 others.key(),
                 flow.slice().stream()
+                        .flatMap(event -> Stream.concat(Stream.of(event), recording.event(event.cause()).stream()))
                         .filter(others::concern)
                         .map(Dispatch::event)
                         .toList(),
