@@ -201,11 +201,6 @@ function axisOption(chart, axis, theme, width) {
   Object.assign(option, axis.range);
   if (!isVertical) {
     option.axisLabel.alignMaxLabel = "right";
-    // ECharts hides only labels that overlap, and these would touch
-    option.axisLabel.padding = [0, CHAR_WIDTH / 2];
-    if (width < NARROW_SCREEN && axis.scale === "LINEAR") {
-      option.splitNumber = 3;
-    }
   }
   option.axisLabel.formatter = (place) => number(fromCoordinate(place, axis), TICK_DIGITS) + (axis.scale === "PERCENTILE" ? " %" : "");
   const ticks = isVertical ? roundTicks(chart, axis) : [];

@@ -76,11 +76,22 @@ function addSaveButtons(place, chart, instance) {
   place.parentElement.querySelector("details").before(buttons);
 }
 
+/** Keeps the labels of a numeric x axis apart. ECharts hides only those that overlap, and counts padding only with a background. */
+function withSpacedLabels(drawing, width) {
+  if (width < NARROW_SCREEN && drawing.xAxis.type !== "category") {
+    Object.assign(drawing.xAxis.axisLabel, { padding: [0, CHAR_WIDTH / 2], backgroundColor: "transparent" });
+    if (drawing.xAxis.type === "value") {
+      drawing.xAxis.splitNumber = 3;
+    }
+  }
+  return drawing;
+}
+
 function draw(place) {
   const chart = charts[Number(place.dataset.chart)];
   place.style.height = height(chart, place.clientWidth);
   const instance = echarts.init(place, null, { renderer: "svg" });
-  const show = () => instance.setOption(option(chart, place.clientWidth, colors()), true);
+  const show = () => instance.setOption(withSpacedLabels(option(chart, place.clientWidth, colors()), place.clientWidth), true);
   show();
   const note = boundNotes(chart).concat(chart.series ? axisNotes(chart) : []).join(" ");
   if (note) {
