@@ -43,6 +43,10 @@ class ForwardingTest {
             "BaselineSaveOutput.outcome",
             "SavedSearch.run",
             "Shaper.carry",
+            "Shaper.disconnect",
+            "Shaper.onBreak",
+            "Shaper.reset",
+            "Shaper.settlingNanos",
             "SerialLoop$Output.send",
             "SerialLoop$Output.setTimer",
             "SerialLoop$Output.cancelTimer");

@@ -96,8 +96,11 @@ class SharedMachineScenarioTest {
             assertThat(result.undecided().toString()).as(check).contains("the " + resource + " of machine");
         }
         // for progress, saturation is a disturbance, and the calm phase decides
-        assertThat(Runner.run(scenario(load + "; checks.watchdog=2s"), 1).violations())
-                .isEmpty();
+        // unless the heartbeats alone overload the CPU, so that nothing is ever served
+        String[] open = resource.equals("CPU")
+                ? new String[] {"linearizability", "progress"}
+                : new String[] {"linearizability"};
+        assertPassedExcept(Runner.run(scenario(load + "; checks.watchdog=2s"), 1), open);
     }
 
     /** The first bound ends soon after the elections, when the disks have queued only a few writes. */

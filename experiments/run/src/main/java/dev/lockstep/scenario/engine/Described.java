@@ -10,4 +10,9 @@ record Described(String describe, HostAction action) implements HostAction {
     public void run(Host host) {
         action.run(host);
     }
+
+    @Override
+    public boolean isLoad() {
+        return action.isLoad();
+    }
 }
