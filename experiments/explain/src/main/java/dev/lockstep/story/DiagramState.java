@@ -12,6 +12,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The causal slice and the state of the nodes, serialized for the page's script. Events are identified by their numbers.
@@ -19,6 +21,8 @@ import java.util.function.ToIntFunction;
  * @param focus the event of the violation, or the first of the slice
  * @param decisive the decisive event of a failure of whole servers, on which the page then opens; otherwise 0
  * @param slice the events of the causal slice, most relevant first
+ * @param key the key of a violation of linearizability, or null
+ * @param ofOtherKeys the events of the slice, and their causes, that concern only other keys
  * @param recorded the events after which the state is known
  * @param notes the protocol events of each recorded event
  * @param keyFields the paths of the fields that best summarize a node, best first
@@ -28,6 +32,8 @@ record DiagramState(
         long focus,
         long decisive,
         List<Long> slice,
+        @Nullable String key,
+        List<Long> ofOtherKeys,
         List<Origin> origins,
         List<Integer> nodes,
         List<Long> recorded,
@@ -65,12 +71,19 @@ record DiagramState(
         List<Variable> variables = state.variables().stream()
                 .map(variable -> variable(variable, strings))
                 .toList();
+        OtherKeys others = new OtherKeys(recording);
         return new DiagramState(
                 (recording.violation() == null || recording.failedAtEnd()) && !slice.isEmpty()
                         ? slice.get(0)
                         : recording.focusEvent(),
                 recording.timeline().map(DataTimeline::decisiveEvent).orElse(0L),
                 slice,
+                others.key(),
+                flow.slice().stream()
+                        .flatMap(event -> Stream.concat(Stream.of(event), recording.event(event.cause()).stream()))
+                        .filter(others::concern)
+                        .map(Dispatch::event)
+                        .toList(),
                 flow.origins().stream()
                         .map(origin -> new Origin(
                                 origin.value(),
