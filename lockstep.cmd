@@ -62,7 +62,10 @@ if /i "%HERE%"=="%CD%\" set "CALLED=.\lockstep"
 for %%f in (lockstep.cmd) do if /i "%%~$PATH:f"=="%HERE%lockstep.cmd" set "CALLED=lockstep"
 rem Spark uses the JDK's direct buffers.
 set "OPENS=--add-opens=java.base/sun.nio.ch=ALL-UNNAMED --add-opens=java.base/java.nio=ALL-UNNAMED"
-"%JAVA%" -XX:+IgnoreUnrecognizedVMOptions --enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow %OPENS% %COLLECTOR% %HEAP% %LOCKSTEP_JAVA_OPTS% "-Dlockstep.command=%CALLED%" dev.lockstep.cli.Lockstep %*
+rem The optimizing compiler would otherwise take as much CPU time as a short simulation.
+set "JIT=-XX:Tier4InvocationThreshold=20000 -XX:Tier4MinInvocationThreshold=2400 -XX:Tier4CompileThreshold=60000 -XX:Tier4BackEdgeThreshold=160000"
+set "JIT=%JIT% -XX:FreqInlineSize=100 -XX:MaxInlineLevel=6 -XX:InlineSmallCode=1200 -XX:LoopUnrollLimit=0 -XX:LoopOptsCount=5"
+"%JAVA%" -XX:+IgnoreUnrecognizedVMOptions %JIT% --enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow %OPENS% %COLLECTOR% %HEAP% %LOCKSTEP_JAVA_OPTS% "-Dlockstep.command=%CALLED%" dev.lockstep.cli.Lockstep %*
 exit /b %ERRORLEVEL%
 
 rem Clears the variable named by the second argument if the user's options contain the first.

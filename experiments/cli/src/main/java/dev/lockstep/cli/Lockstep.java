@@ -135,9 +135,6 @@ public final class Lockstep {
             terminal.out().println(new Version().getVersion()[0]);
             return ExitCode.HELD;
         }
-        if (isOnly(args, List.of(CacheTraining.OPTION))) {
-            return CacheTraining.execute(terminal);
-        }
         if (args.length == 0 || isOnly(args, HELP_OPTIONS)) {
             rootParser(new Lockstep(), groups(terminal), List.of()).usage(terminal.out());
             return args.length == 0 ? ExitCode.BAD_INPUT : ExitCode.HELD;
