@@ -54,6 +54,13 @@ record ChangeEvidence(Difference difference, List<Double> before, List<Double> n
                         > MAX_REACH * tolerance.amount(difference.first());
     }
 
+    /** Returns whether a single run on each side leaves a regression open, because it is not drastically better and states no error. */
+    boolean lacksSpread() {
+        boolean isClearlyBetter =
+                isSignificant() && tolerance.loss(difference.difference().mean()) < 0;
+        return !hasInterval() && tolerance.error() == 0 && !isClearlyBetter;
+    }
+
     private static boolean isDrastic(List<Double> low, List<Double> high) {
         return IntStream.range(0, low.size()).allMatch(i -> high.get(i) > DRASTIC_FACTOR * Math.abs(low.get(i)));
     }

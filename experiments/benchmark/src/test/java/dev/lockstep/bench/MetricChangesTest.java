@@ -210,7 +210,10 @@ class MetricChangesTest {
 
     @Test
     void oneRealRunConfirmsOnlyADrasticChange() {
-        expect(compareReal("latencyP50Millis", List.of(10.0), List.of(10.2), 1), false);
+        expect(compareReal("latencyP50Millis", List.of(10.0), List.of(10.2), 1), false, Kind.INCONCLUSIVE);
+        expect(compareReal("latencyP50Millis", List.of(10.0), List.of(9.0), 1), false, Kind.INCONCLUSIVE);
+        expect(compareReal("latencyP50Millis", List.of(10.0), List.of(4.0), 1), false);
+        expect(compareReal(ResourceValues.THREADS, List.of(12.0), List.of(12.0), 1), false);
         expect(compareReal("latencyP50Millis", List.of(10.0), List.of(13.0), 1), false, Kind.INCONCLUSIVE);
         expect(compareReal("latencyP50Millis", List.of(10.0), List.of(30.0), 1), true);
     }
@@ -243,7 +246,10 @@ class MetricChangesTest {
         expect(compareReal(beside(0.05, name, 100), beside(0.05, name, worse)), true);
         expect(compareReal(beside(0.05, name, 100), beside(1.8, name, worse)), !isTiming, notes);
         expect(compareReal(beside(1.8, name, 100), beside(0.05, name, worse)), !isTiming, notes);
-        expect(compareReal(beside(1.8, name, 100), beside(0.05, name, 101)), false, notes);
+        expect(
+                compareReal(beside(1.8, name, 100), beside(0.05, name, 101)),
+                false,
+                isTiming ? Kind.INTERFERENCE : Kind.INCONCLUSIVE);
     }
 
     @Test

@@ -164,7 +164,7 @@ public final class BaselineReport {
     private List<String> doubts() {
         return Stream.of(
                         naming(
-                                "INCONCLUSIVE: the runs vary too much to confirm or exclude a regression",
+                                "INCONCLUSIVE: the runs are too few or vary too much to confirm or exclude a regression",
                                 cases,
                                 (one, note) -> note.kind() == Kind.INCONCLUSIVE),
                         naming(
