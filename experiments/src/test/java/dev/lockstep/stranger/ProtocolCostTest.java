@@ -20,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.DoubleSupplier;
 import java.util.stream.DoubleStream;
 import org.example.journal.JournalProtocol;
 import org.junit.jupiter.api.AfterAll;
@@ -74,6 +75,21 @@ class ProtocolCostTest {
         assertThat(table.column(Metrics.PROTOCOL_ALLOCATION_RATE)[0]).isCloseTo(500 * 400, withinPercentage(10));
         assertThat(table.column(Metrics.PROTOCOL_HEAP)[1] - table.column(Metrics.PROTOCOL_HEAP)[0])
                 .isEqualTo(8_000);
+    }
+
+    @Test
+    void theMeasuredRunHasTheCurrentSystemProperties() {
+        Query query = Query.of(Scenario.fromYaml(WASTEFUL), 1);
+        DoubleSupplier heap = () -> query.table(COSTS).column(Metrics.PROTOCOL_HEAP)[0];
+        double usual = heap.getAsDouble();
+
+        System.setProperty(WastefulEcho.FURTHER_KEPT, "1000");
+        try {
+            assertThat(heap.getAsDouble()).isEqualTo(usual + 8_000);
+        } finally {
+            System.clearProperty(WastefulEcho.FURTHER_KEPT);
+        }
+        assertThat(heap.getAsDouble()).isEqualTo(usual);
     }
 
     @Test

@@ -10,6 +10,11 @@ import dev.lockstep.scenario.EchoProtocol;
 
 /** The echo protocol, whose replicas also allocate an array for each message, and keep one. */
 public final class WastefulEcho implements Protocol<WastefulEcho.Options> {
+    /** The system property with further longs to keep, which is read only once. */
+    static final String FURTHER_KEPT = "wasteful.furtherKept";
+
+    private static final int FURTHER_LONGS = Integer.getInteger(FURTHER_KEPT, 0);
+
     private final EchoProtocol echo = new EchoProtocol();
 
     /**
@@ -33,7 +38,9 @@ public final class WastefulEcho implements Protocol<WastefulEcho.Options> {
     @Override
     public Node replica(Options options, Cluster cluster, NodeContext context) {
         return new Replica(
-                echo.replica(echo.defaultOptions(), cluster, context), options.wasted, new long[options.kept]);
+                echo.replica(echo.defaultOptions(), cluster, context),
+                options.wasted,
+                new long[options.kept + FURTHER_LONGS]);
     }
 
     @Override

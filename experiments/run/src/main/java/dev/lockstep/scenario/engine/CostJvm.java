@@ -19,16 +19,19 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
+import java.util.Properties;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A second JVM, which measures what the replicas of a run allocate and retain. In the caller's JVM, escape analysis would remove more
  * allocations the longer it runs, and the collector and other options would decide the sizes of objects.
  *
- * <p>A run is a function of its scenario and seed, so that JVM needs nothing else. The caller then executes the same run unchanged, with
+ * <p>A run is a function of its scenario and seed, so that JVM needs only those and the system properties. The caller then executes the same run unchanged, with
  * all its checks and the user's functions, and reads the {@link CostLog} alongside.
  */
 final class CostJvm {
@@ -55,6 +58,11 @@ final class CostJvm {
     private static final Pattern INHERITED =
             Pattern.compile("(-D(?!com\\.sun\\.management)|-Xss|--add-(opens|exports)=|--enable-).*", Pattern.DOTALL);
 
+    /** The system properties that describe or configure a JVM. The others may configure the protocol. */
+    private static final Pattern JVM_PROPERTY = Pattern.compile("(java|jdk|sun|com\\.sun)\\..*|os\\.(name|arch|version)"
+            + "|user\\.(dir|home|name|timezone|language|country|script|variant)|(file|line|path)\\.separator"
+            + "|(file|native|stdin|stdout|stderr)\\.encoding");
+
     /** A larger heap cannot have compressed references. */
     private static final long MAX_HEAP_BYTES = 30L << 30;
 
@@ -64,7 +72,8 @@ final class CostJvm {
     /** The idle JVMs, the latest first. Starting one takes longer than most runs, and their results do not depend on it. */
     private static final Deque<CostJvm> IDLE_JVMS = new ConcurrentLinkedDeque<>();
 
-    record Request(JsonNode scenario, long seed, List<Long> heapTimesNanos, String file) {}
+    record Request(
+            JsonNode scenario, long seed, List<Long> heapTimesNanos, String file, Map<String, String> properties) {}
 
     /** The end of the measured run, or why the scenario was rejected. */
     record Reply(
@@ -76,9 +85,13 @@ final class CostJvm {
     private final WeakReference<ClassLoader> loader =
             new WeakReference<>(Thread.currentThread().getContextClassLoader());
 
+    /** A class may keep a property in a constant, so other values need another JVM. */
+    private final Map<String, String> properties;
+
     private long idleSinceNanos;
 
-    private CostJvm() throws IOException {
+    private CostJvm(Map<String, String> properties) throws IOException {
+        this.properties = properties;
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
@@ -108,7 +121,8 @@ final class CostJvm {
         try {
             Path file = Files.createTempFile("lockstep-costs", ".bin");
             try {
-                Request request = new Request(LockstepMapper.json().toTree(scenario), seed, heapTimes, file.toString());
+                Request request = new Request(
+                        LockstepMapper.json().toTree(scenario), seed, heapTimes, file.toString(), currentProperties());
                 return new CostLog(file, send(request, progress), listeners);
             } catch (IOException | RuntimeException e) {
                 Files.deleteIfExists(file);
@@ -119,8 +133,16 @@ final class CostJvm {
         }
     }
 
+    /** Returns the current system properties, without those of the JVM itself. */
+    static Map<String, String> currentProperties() {
+        Properties snapshot = (Properties) System.getProperties().clone();
+        return snapshot.stringPropertyNames().stream()
+                .filter(JVM_PROPERTY.asMatchPredicate().negate())
+                .collect(Collectors.toMap(name -> name, snapshot::getProperty));
+    }
+
     private static Reply send(Request request, ProgressListener progress) throws IOException {
-        CostJvm jvm = idleOrNew();
+        CostJvm jvm = idleOrNew(request.properties());
         Reply reply;
         try {
             jvm.process
@@ -141,16 +163,17 @@ final class CostJvm {
         return reply;
     }
 
-    private static CostJvm idleOrNew() throws IOException {
+    private static CostJvm idleOrNew(Map<String, String> properties) throws IOException {
         for (CostJvm jvm = IDLE_JVMS.pollFirst(); jvm != null; jvm = IDLE_JVMS.pollFirst()) {
             if (jvm.process.isAlive()
+                    && jvm.properties.equals(properties)
                     && jvm.loader.refersTo(Thread.currentThread().getContextClassLoader())
                     && System.nanoTime() - jvm.idleSinceNanos < IDLE.toNanos() / 2) {
                 return jvm;
             }
             jvm.process.destroyForcibly();
         }
-        return new CostJvm();
+        return new CostJvm(properties);
     }
 
     /** Polls, so that the run can be cancelled while it waits. */

@@ -80,6 +80,8 @@ final class MeteredRun implements RunRecorder {
 
     /** The first execution loads classes and links call sites, which allocates in the callbacks that happen to need them. */
     private static CostJvm.Reply replyTo(CostJvm.Request request) throws IOException {
+        CostJvm.currentProperties().keySet().forEach(System::clearProperty);
+        request.properties().forEach(System::setProperty);
         try {
             Scenario scenario = ScenarioTree.of(request.scenario()).bind();
             var _ = execute(scenario, request, List.of());
