@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.ServiceLoader;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -268,13 +269,23 @@ public final class CommandForm {
                 : command(List.of(arguments.split(" ")));
     }
 
-    /** Returns a change for texts to store: their commands start with {@code lockstep}, instead of with paths that the user did not type. */
+    /**
+     * Returns a change for texts to store: their commands start with {@code lockstep}, instead of with paths that the user did not type.
+     * If the class path had a protocol of the user's, they get {@code --with} and a placeholder.
+     */
     public UnaryOperator<String> withoutLocalPaths() {
+        return withoutLocalPaths(ServiceLoader.load(Protocol.class, CommandForm.class.getClassLoader()).stream()
+                .map(ServiceLoader.Provider::type));
+    }
+
+    UnaryOperator<String> withoutLocalPaths(Stream<Class<?>> protocols) {
         if (kind != Kind.CLASS_PATH && kind != Kind.LAUNCHER) {
             return UnaryOperator.identity();
         }
         String local = command(List.of()) + " ";
-        return text -> text.replace(local, PROGRAM + " ");
+        boolean needsClasses = kind == Kind.CLASS_PATH && !protocols.allMatch(CommandForm::isBuiltIn);
+        String stored = PROGRAM + (needsClasses ? " --with YOUR_PROTOCOL_CLASSES " : " ");
+        return text -> text.replace(local, stored);
     }
 
     /** Returns whether the command is known to work here. Otherwise it needs a launcher that may not be installed. */

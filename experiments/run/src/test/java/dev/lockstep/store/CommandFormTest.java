@@ -2,6 +2,7 @@ package dev.lockstep.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.protocol.Protocol;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -138,6 +140,17 @@ class CommandFormTest {
         assertThat(replay(new Installation(LIBRARY, CLI, List.of(test, resources, main, LIBRARY))))
                 .as("gradle run does not load a protocol from the tests")
                 .startsWith("java -cp ");
+    }
+
+    @Test
+    void aStoredCommandAsksForTheClassesOfAProtocolThatIsNotBuiltIn() {
+        Installation plainJava = new Installation(LIBRARY, CLI, List.of(root.resolve("out"), LIBRARY));
+        CommandForm form = CommandForm.of(plainJava, system);
+
+        assertThat(form.withoutLocalPaths(Stream.of(Protocol.class)).apply(replay(plainJava)))
+                .isEqualTo("lockstep replay c.json");
+        assertThat(form.withoutLocalPaths(Stream.of(Protocol.class, Test.class)).apply(replay(plainJava)))
+                .isEqualTo("lockstep --with YOUR_PROTOCOL_CLASSES replay c.json");
     }
 
     private static String word(Object text) {
