@@ -29,9 +29,10 @@ import org.apache.commons.math3.stat.descriptive.SummaryStatistics;
  *
  * @param execution has these seeds, and reuses the runs that were made to choose them
  * @param imprecise the gated metrics for which the budget was too small
+ * @param areUnfitted whether seeds should have been chosen, but the cases are not all local simulations
  */
 @Internal
-public record BaselineSeeds(SweepExecution execution, List<String> imprecise) {
+public record BaselineSeeds(SweepExecution execution, List<String> imprecise, boolean areUnfitted) {
     public static final int MIN_SEEDS = 3;
     private static final int MAX_SEEDS = 100;
     private static final int MAX_RUNS = 1_000;
@@ -44,7 +45,7 @@ public record BaselineSeeds(SweepExecution execution, List<String> imprecise) {
 
     /** Returns the seeds of an execution as they are. */
     public static BaselineSeeds given(SweepExecution execution) {
-        return new BaselineSeeds(execution, List.of());
+        return new BaselineSeeds(execution, List.of(), false);
     }
 
     /**
@@ -55,7 +56,7 @@ public record BaselineSeeds(SweepExecution execution, List<String> imprecise) {
      */
     public static BaselineSeeds choose(SweepExecution cases, GateChoice gate, double tolerance, int workers) {
         if (!cases.isSimulatedLocally()) {
-            return given(cases);
+            return new BaselineSeeds(cases, List.of(), true);
         }
         try (ConsoleProgress progress =
                 new ConsoleProgress("baseline " + cases.plan().title()).ticking()) {
@@ -66,7 +67,7 @@ public record BaselineSeeds(SweepExecution execution, List<String> imprecise) {
                 // an estimate from few seeds is rough, so at most double them before the next one
                 wanted = Math.min(Math.min(2 * pilot.seeds, pilot.affordable()), pilot.needed());
             }
-            return new BaselineSeeds(pilot.execution(), pilot.imprecise());
+            return new BaselineSeeds(pilot.execution(), pilot.imprecise(), false);
         }
     }
 

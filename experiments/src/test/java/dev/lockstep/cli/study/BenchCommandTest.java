@@ -90,6 +90,19 @@ class BenchCommandTest {
         assertThat(Files.readAllLines(timeline)).hasSize(1 + 2 * 5);
     }
 
+    @Tag("ci")
+    @Test
+    void theBaselineOfASuiteWithARealCaseSaysThatItGotNoFurtherSeeds() throws IOException {
+        Files.writeString(Path.of(suite), """
+                cases:
+                  - {name: simulated, category: latency, scenario: {protocol: echo, duration: 3s}}
+                  - {name: real, category: latency, real: true, scenario: {protocol: echo, duration: 3s, workload: {openLoop: {rate: 50}}}}
+                """);
+
+        assertThat(execute("baseline", "save", folder.resolve("mixed.json").toString(), "--suite", suite).out)
+                .contains("none were added");
+    }
+
     @Test
     void realCasesRejectTheOptionsThatNeedASimulation() throws IOException {
         Files.writeString(Path.of(suite), SUITE.replace("category: stress", "category: stress\n    real: true"));

@@ -162,14 +162,13 @@ public final class BaselineSaveCommand extends Subcommand {
                 null,
                 List.of());
         BaselineRecorder recorder = new BaselineRecorder(chosen.execution().plan(), suite);
-        SweepOutput output =
-                new BaselineSaveOutput(bench, recorder, place.text(), chosen.imprecise(), (result, outcome) -> {
-                    Costs costs = measureCosts(result.plan(), repeat, outcome.summary());
-                    Baseline baseline = choice.forSaving(GateOptions.MEASURE, recorder.baseline(costs));
-                    place.save(new SavedBaseline(
-                            baseline, selection.origin(inputs.assignments()).orElse(null), null));
-                    return Optional.of(baseline);
-                });
+        SweepOutput output = new BaselineSaveOutput(bench, recorder, place.text(), chosen, (result, outcome) -> {
+            Costs costs = measureCosts(result.plan(), repeat, outcome.summary());
+            Baseline baseline = choice.forSaving(GateOptions.MEASURE, recorder.baseline(costs));
+            place.save(new SavedBaseline(
+                    baseline, selection.origin(inputs.assignments()).orElse(null), null));
+            return Optional.of(baseline);
+        });
         return runs.run(chosen.execution(), output, selection.name());
     }
 

@@ -23,7 +23,6 @@ import java.util.function.BiFunction;
  * The output of a sweep whose runs are also saved as a baseline, unless it is interrupted or does not meet its thresholds.
  *
  * @param place the file or name of the baseline
- * @param imprecise the gated metrics that needed more seeds than the budget allowed
  * @param save returns the baseline that it saved, or adds to the outcome why it saved none
  */
 @Internal
@@ -31,7 +30,7 @@ public record BaselineSaveOutput(
         SweepOutput shown,
         BaselineRecorder recorder,
         String place,
-        List<String> imprecise,
+        BaselineSeeds seeds,
         BiFunction<SweepResult, Outcome, Optional<Baseline>> save)
         implements SweepOutput {
 
@@ -49,7 +48,7 @@ public record BaselineSaveOutput(
         SweepExecution execution = seeds.execution();
         BaselineRecorder recorder = new BaselineRecorder(execution.plan());
         return new BaselineSaveOutput(
-                new SweepStudy(execution, measures), recorder, place, seeds.imprecise(), (result, outcome) -> {
+                new SweepStudy(execution, measures), recorder, place, seeds, (result, outcome) -> {
                     if (!result.checks().allPassed()) {
                         outcome.failed(notSaved("not all checks passed", place));
                         return Optional.empty();
@@ -92,7 +91,7 @@ public record BaselineSaveOutput(
                             .answer(List.of(BaselineReport.gateLine(
                                     saved.cases().stream().map(BaselineCase::gate))))
                             .findings(lowerBounds(saved, result.plan()))
-                            .findings(spentBudget())
+                            .findings(tooFewSeeds())
                             .commands(List.of(Wrapping.labelled("baseline", place))));
         }
         return outcome;
@@ -103,13 +102,19 @@ public record BaselineSaveOutput(
         return shown.thresholdsOf(run);
     }
 
-    private List<String> spentBudget() {
-        return imprecise.isEmpty()
+    private List<String> tooFewSeeds() {
+        if (seeds.areUnfitted()) {
+            return List.of(
+                    Wrapping.labelled(
+                            "seeds",
+                            "none were added, because some runs are real or remote, so a changed run may be inconclusive; set the seeds, or save local simulations separately"));
+        }
+        return seeds.imprecise().isEmpty()
                 ? List.of()
                 : List.of(Wrapping.labelled(
                         "seeds",
                         "the budget allows too few for these metrics, so a changed run may be inconclusive; use longer runs or set the seeds: "
-                                + BaselineReport.abbreviated(imprecise)));
+                                + BaselineReport.abbreviated(seeds.imprecise())));
     }
 
     private static List<String> lowerBounds(Baseline saved, SweepPlan plan) {
