@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.metric.Metrics;
+import dev.lockstep.scenario.Conclusion;
+import dev.lockstep.scenario.Scenario;
 import dev.lockstep.workload.Workloads;
 import java.io.IOException;
 import java.net.URI;
@@ -98,6 +100,20 @@ class StudyTest {
     }
 
     @Test
+    void aReportDeletesOnlyTheNumberedFiguresOfAnEarlierOne() throws IOException {
+        Path figures = Files.createDirectory(directory.resolve("study-figures"));
+        for (String name : List.of("1.svg", "2.svg", "2024.svg", "logo.svg")) {
+            Files.createFile(figures.resolve(name));
+        }
+
+        Study.titled("Sizes")
+                .section("Advice", "", SIZES.run().table(Metrics.MESSAGES))
+                .report(directory.resolve("study.md"));
+
+        assertThat(figures.toFile().list()).containsExactlyInAnyOrder("2024.svg", "logo.svg");
+    }
+
+    @Test
     void aTableOrFigureOfRunsThatDidNotPassFailsTheStudy() {
         DataTable slow = SIZES.threshold("latency.p50<1us").run().table(Metrics.LATENCY_P50);
         Study empty = Study.titled("Sizes");
@@ -111,6 +127,21 @@ class StudyTest {
         }
         assertThat(empty.claim("Advice", "Fast.", slow, () -> true).toString()).doesNotContain("Fast.");
         assertThatThrownBy(() -> empty.figure(slow.plot("nodes"))).hasMessageContaining("must follow a section");
+    }
+
+    @Test
+    void aTableOrFigureOfUndecidedRunsLeavesTheStudyUndecided() {
+        Scenario missesItsFault = Scenario.fromYaml(
+                "{protocol: raft, duration: 3s, workload: {openLoop: {rate: 20}}, faults: [{crash: {node: previous leader, at: 1s}}]}");
+        DataTable open = Experiment.of(missesItsFault).seeds(1, 1).run().table(Metrics.MESSAGES);
+        DataTable queried = Query.of(missesItsFault, 1).table(Metrics.MESSAGES);
+        DataTable slow = SIZES.threshold("latency.p50<1us").run().table(Metrics.LATENCY_P50);
+        Study study = Study.titled("Sizes").section("Advice", "Fast.", open);
+
+        assertThat(study.outcome().status()).isEqualTo(Conclusion.UNDECIDED);
+        assertThat(study.section("Query", "", queried).outcome().status()).isEqualTo(Conclusion.UNDECIDED);
+        assertThat(study.figure(slow.plot("nodes")).outcome().status()).isEqualTo(Conclusion.FAILED);
+        assertThatThrownBy(study::assertPassed).hasMessageContaining("UNDECIDED");
     }
 
     @Test

@@ -10,6 +10,7 @@ import dev.lockstep.page.Block;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.results.Frame;
 import dev.lockstep.results.Reshaping;
+import dev.lockstep.runlog.RunValues;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.store.ConsoleText;
 import dev.lockstep.study.StoredFrames;
@@ -18,6 +19,7 @@ import dev.lockstep.study.query.RecordedRuns;
 import dev.lockstep.study.real.StoredRealRuns;
 import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.Measured;
+import dev.lockstep.sweep.StoredThresholds;
 import dev.lockstep.views.FrameFiles;
 import dev.lockstep.views.chart.DataCharts;
 import java.io.PrintStream;
@@ -39,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DataTable {
     private final Frame frame;
-    private final Optional<String> whyNotPassed;
+    private final Optional<NotPassed> whyNotPassed;
 
     /** The source of the rows, if they are a query's and unchanged. They have formats of their own. */
     private final @Nullable RecordedRuns recorded;
@@ -66,29 +68,22 @@ public final class DataTable {
     }
 
     DataTable(RecordedRuns runs, @Nullable List<Scenario> scenarios) {
-        this(runs.frame(), whyNotPassed(runs.problems(), runs.areChecked()), scenarios, runs);
+        this(runs.frame(), NotPassed.of(runs.problems(), runs.hasFailed(), runs.areChecked()), scenarios, runs);
     }
 
-    DataTable(Frame frame, Optional<String> whyNotPassed, @Nullable List<Scenario> scenarios) {
+    DataTable(Frame frame, Optional<NotPassed> whyNotPassed, @Nullable List<Scenario> scenarios) {
         this(frame, whyNotPassed, scenarios, null);
     }
 
     private DataTable(
             Frame frame,
-            Optional<String> whyNotPassed,
+            Optional<NotPassed> whyNotPassed,
             @Nullable List<Scenario> scenarios,
             @Nullable RecordedRuns recorded) {
         this.recorded = recorded;
         this.frame = frame;
         this.whyNotPassed = whyNotPassed;
         this.scenarios = scenarios;
-    }
-
-    static Optional<String> whyNotPassed(List<String> problems, boolean areChecked) {
-        return !problems.isEmpty()
-                ? Optional.of(String.join("\n", problems))
-                : Optional.of("nothing is known to have passed: a run had no check")
-                        .filter(text -> !areChecked);
     }
 
     /**
@@ -146,9 +141,9 @@ public final class DataTable {
         if (tables.isEmpty()) {
             throw new InvalidInputException("tables={} must have at least one table");
         }
-        Optional<String> whyNotPassed = tables.entrySet().stream()
-                .flatMap(part -> part.getValue().whyNotPassed.stream().map(why -> part.getKey() + ": " + why))
-                .reduce((one, other) -> one + "\n" + other);
+        Optional<NotPassed> whyNotPassed = tables.entrySet().stream()
+                .flatMap(part -> part.getValue().whyNotPassed.stream().map(why -> why.named(part.getKey())))
+                .reduce(NotPassed::and);
         List<Scenario> scenarios = tables.values().stream()
                 .flatMap(part -> Stream.ofNullable(part.scenarios))
                 .flatMap(List::stream)
@@ -170,19 +165,26 @@ public final class DataTable {
      */
     public static DataTable read(Path directory, Metric first, Metric... others) {
         List<Metric> metrics = Lists.asList(first, others);
+        if (StoredRealRuns.areIn(directory)) {
+            return stored(new StoredRealRuns(directory).table(metrics), false);
+        }
+        // a sweep does not store whether an unmet threshold was crossed or undecided
         return stored(
-                StoredRealRuns.areIn(directory)
-                        ? new StoredRealRuns(directory).table(metrics)
-                        : StoredFrames.read(directory, metrics));
+                StoredFrames.read(directory, metrics),
+                StoredThresholds.unmetIn(directory).findAny().isPresent());
     }
 
     /** Like {@link RealThreadsResult#timeline}, for the runs that are stored in a directory. */
     public static DataTable readTimeline(Path directory, Metric first, Metric... others) {
-        return stored(new StoredRealRuns(directory).timeline(Lists.asList(first, others)));
+        return stored(new StoredRealRuns(directory).timeline(Lists.asList(first, others)), false);
     }
 
-    private static DataTable stored(Frame frame) {
-        return new DataTable(frame, whyNotPassed(frame.problems(), true), List.of());
+    private static DataTable stored(Frame frame, boolean missesThreshold) {
+        boolean hasFailed = missesThreshold
+                || frame.rows().stream()
+                        .map(Frame.Row::verdict)
+                        .anyMatch(List.of(RunValues.FAILED, RunValues.CROSSED)::contains);
+        return new DataTable(frame, NotPassed.of(frame.problems(), hasFailed, true), List.of());
     }
 
     /**
@@ -365,7 +367,7 @@ public final class DataTable {
         return FrameFiles.blocks(frame);
     }
 
-    Optional<String> whyNotPassed() {
+    Optional<NotPassed> whyNotPassed() {
         return whyNotPassed;
     }
 
@@ -379,8 +381,8 @@ public final class DataTable {
      * @throws AssertionError if a check failed or was undecided in any run, a run had no check, or a threshold was not met
      */
     public DataTable assertPassed() {
-        whyNotPassed.ifPresent(explanation -> {
-            throw new AssertionError(explanation);
+        whyNotPassed.ifPresent(notPassed -> {
+            throw new AssertionError(notPassed.why());
         });
         return this;
     }

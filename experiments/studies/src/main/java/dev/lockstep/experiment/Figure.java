@@ -54,7 +54,7 @@ public final class Figure {
     private final FigureStyle style;
     private final AxisRange xRange;
     private final AxisRange yRange;
-    private final Optional<String> whyNotPassed;
+    private final Optional<NotPassed> whyNotPassed;
 
     @Internal
     public Figure(Plot plot) {
@@ -74,7 +74,7 @@ public final class Figure {
             FigureStyle style,
             AxisRange xRange,
             AxisRange yRange,
-            Optional<String> whyNotPassed) {
+            Optional<NotPassed> whyNotPassed) {
         this.whyNotPassed = whyNotPassed;
         this.data = data;
         this.text = text;
@@ -197,11 +197,11 @@ public final class Figure {
     }
 
     /** Returns a copy that knows why the runs behind it did not pass. */
-    Figure ofRuns(Optional<String> whyNot) {
+    Figure ofRuns(Optional<NotPassed> whyNot) {
         return new Figure(data, text, style, xRange, yRange, whyNot);
     }
 
-    Optional<String> whyNotPassed() {
+    Optional<NotPassed> whyNotPassed() {
         return whyNotPassed;
     }
 

@@ -239,7 +239,7 @@ public final class Query {
         table.addParameters(parameters());
         execute(source -> table.newRecorder(), run -> table.add(run.source.cell, run.result, run.recorder));
         Frame frame = table.frame();
-        return new DataTable(frame, DataTable.whyNotPassed(frame.problems(), table.areChecked()), scenarios());
+        return new DataTable(frame, NotPassed.of(frame.problems(), table.hasFailed(), table.areChecked()), scenarios());
     }
 
     private void requireEmitted(Metric metric) {

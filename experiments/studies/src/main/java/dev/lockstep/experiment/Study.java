@@ -99,7 +99,12 @@ public final class Study extends StudyResult<Study> {
 
     /** Like {@link #claim(String, String, StudyResult, BooleanSupplier)}, with a table of your own. */
     public Study claim(String heading, String claim, DataTable table, BooleanSupplier holds) {
-        return with(new Part(heading, claim, null, List.of(Exhibit.of(table)), Claim.of(table.whyNotPassed(), holds)));
+        return with(new Part(
+                heading,
+                claim,
+                null,
+                List.of(Exhibit.of(table)),
+                Claim.of(table.whyNotPassed().map(NotPassed::why), holds)));
     }
 
     private static StudyResult<?> requireNoStudy(StudyResult<?> result) {
@@ -132,9 +137,7 @@ public final class Study extends StudyResult<Study> {
             if (part.claim == Claim.REFUTED) {
                 outcome.failed(part.heading + ": " + REFUTED);
             }
-            part.whyExhibitsNotPassed()
-                    .ifPresent(why -> outcome.failed(part.heading + ": NOT PASSED: "
-                            + why.lines().findFirst().orElse("")));
+            part.whyExhibitsNotPassed().ifPresent(why -> why.addTo(outcome, part.heading));
         }
         if (parts.isEmpty()) {
             outcome.undecided(EMPTY);
@@ -171,7 +174,7 @@ public final class Study extends StudyResult<Study> {
 
     /** A table or figure of the user's, as text and for a page. */
     private record Exhibit(
-            Supplier<String> text, Supplier<List<? extends Block>> blocks, Optional<String> whyNotPassed) {
+            Supplier<String> text, Supplier<List<? extends Block>> blocks, Optional<NotPassed> whyNotPassed) {
         static Exhibit of(DataTable table) {
             return new Exhibit(table::toString, table::blocks, table.whyNotPassed());
         }
@@ -203,10 +206,11 @@ public final class Study extends StudyResult<Study> {
             return "No claim, because the result did not pass.";
         }
 
-        Optional<String> whyExhibitsNotPassed() {
+        Optional<NotPassed> whyExhibitsNotPassed() {
             return exhibits.stream()
                     .flatMap(exhibit -> exhibit.whyNotPassed.stream())
-                    .findFirst();
+                    .distinct()
+                    .reduce(NotPassed::and);
         }
 
         Optional<String> whyNotPassed() {
@@ -214,7 +218,7 @@ public final class Study extends StudyResult<Study> {
                     ? Optional.of(REFUTED)
                     : Optional.ofNullable(result)
                             .flatMap(StudyResult::whyNotPassed)
-                            .or(this::whyExhibitsNotPassed);
+                            .or(() -> whyExhibitsNotPassed().map(NotPassed::why));
         }
     }
 }

@@ -73,7 +73,10 @@ public abstract class StudyResult<R extends StudyResult<R>> {
     }
 
     final DataTable table(Frame frame) {
-        return new DataTable(frame, whyNotPassed(), List.of());
+        return new DataTable(
+                frame,
+                whyNotPassed().map(why -> new NotPassed(why, outcome().verdict().causes())),
+                List.of());
     }
 
     final Frame frame(Metric... metrics) {

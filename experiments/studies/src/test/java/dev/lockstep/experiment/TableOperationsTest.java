@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -39,7 +38,7 @@ class TableOperationsTest {
 
     private static DataTable table(String labels, Frame.Row... rows) {
         Frame frame = Frame.of(List.of(labels.split(",")), List.of(A, B), List.of(rows));
-        return new DataTable(frame, Optional.of("seed 2 has a violation"), null);
+        return new DataTable(frame, NotPassed.of(List.of("seed 2 has a violation"), true, true), null);
     }
 
     @Test

@@ -101,6 +101,7 @@ public final class RequestRows {
     private int size;
     private int withoutWindow;
     private boolean areChecked = true;
+    private boolean hasFailed;
 
     /** Creates an empty table. With {@link Split#NONE}, it has the requests of the measurement window. */
     public RequestRows(Subject subject, Split split) {
@@ -168,11 +169,17 @@ public final class RequestRows {
         withoutWindow += recorder.lacksWindow() ? 1 : 0;
         scenarios.add(result.scenario());
         RecordedRuns.problemOf(cell, result).ifPresent(problems::add);
+        hasFailed |= !result.held();
         areChecked &= result.status() != CheckStatus.NOT_RUN;
     }
 
     public boolean areChecked() {
         return areChecked;
+    }
+
+    /** Returns whether a check failed in any run. */
+    public boolean hasFailed() {
+        return hasFailed;
     }
 
     /** Returns the rows as a table, which computes each row when it is read. */

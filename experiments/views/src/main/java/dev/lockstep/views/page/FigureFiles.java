@@ -6,6 +6,8 @@ import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.page.Block;
 import dev.lockstep.page.FigureNotes;
 import dev.lockstep.store.AtomicFiles;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -35,8 +37,27 @@ final class FigureFiles {
         } catch (InvalidInputException crowded) {
             return Optional.empty();
         }
-        String name = ++count + ".svg";
-        AtomicFiles.write(page.resolveSibling(directory).resolve(name), svg);
-        return Optional.of(UrlEscapers.urlPathSegmentEscaper().escape(directory).replace(":", "%3A") + "/" + name);
+        Path file = numbered(++count);
+        AtomicFiles.write(file, svg);
+        return Optional.of(
+                UrlEscapers.urlPathSegmentEscaper().escape(directory).replace(":", "%3A") + "/" + file.getFileName());
+    }
+
+    /** Deletes the further figures of an earlier report. Their numbers have no gaps, so a file such as {@code 2024.svg} is the user's. */
+    void deleteStale() {
+        for (int number = count + 1; Files.isRegularFile(numbered(number)); number++) {
+            try {
+                Files.delete(numbered(number));
+            } catch (IOException e) {
+                throw new InvalidInputException(
+                        "file=" + numbered(number) + " of an earlier report cannot be deleted: "
+                                + AtomicFiles.reason(e),
+                        e);
+            }
+        }
+    }
+
+    private Path numbered(int number) {
+        return page.resolveSibling(directory).resolve(number + ".svg");
     }
 }

@@ -42,7 +42,9 @@ public final class PageFile {
     @Internal
     public static void writeWithFigures(Page page, Path file) {
         if (hasExtension(file, MARKDOWN)) {
-            AtomicFiles.write(file, MarkdownWriter.write(page, new FigureFiles(file)::write));
+            FigureFiles figures = new FigureFiles(file);
+            AtomicFiles.write(file, MarkdownWriter.write(page, figures::write));
+            figures.deleteStale();
         } else {
             write(page, file);
         }
