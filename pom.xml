@@ -60,7 +60,7 @@
     <test.forks>1</test.forks>
     <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.jit>
     <test.reports>surefire-reports</test.reports>
-    <!-- DuckDB loads a native library, and Kryo and Netty use sun.misc.Unsafe. Without these options, the JVM warns of both. -->
+    <!-- DuckDB loads a native library, and libraries under test use sun.misc.Unsafe. Without these options, the JVM warns of both. -->
     <jvm.permissions>--enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow</jvm.permissions>
     <!-- Set by the profile coverage. -->
     <test.agent/>

@@ -3,6 +3,7 @@ package dev.lockstep.fault;
 import dev.lockstep.data.BitRate;
 import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.data.Quantities;
+import dev.lockstep.fault.NodeSet.RegionPart;
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.host.TriggerPoint;
 import dev.lockstep.network.Topology;
@@ -126,7 +127,20 @@ public final class Faults {
     }
 
     /**
-     * Targets the replicas of a region or zone. Partitions also include the region's clients.
+     * Targets the replicas of a region or zone. Partitions also include the region's clients. The scenario finds the nodes, and
+     * rejects an unknown name. For faults that follow each other, use {@link #region(String, Topology, Cluster)}.
+     *
+     * @param name a region of the topology, or a prefix followed by {@code *}
+     */
+    public OnNodes region(String name) {
+        if (name.isBlank()) {
+            throw new IllegalArgumentException("region=" + name + " must be the name of a region");
+        }
+        return new OnNodes(List.of(RegionPart.NODES.of(name)), List.of(RegionPart.REPLICAS.of(name)), true);
+    }
+
+    /**
+     * Like {@link #region(String)}, but finds the nodes now.
      *
      * @param name a region of the topology, or a prefix followed by {@code *}
      * @throws IllegalArgumentException if the region has no nodes

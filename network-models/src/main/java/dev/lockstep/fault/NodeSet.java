@@ -5,7 +5,9 @@ import dev.lockstep.data.ShareText;
 import dev.lockstep.node.Internal;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -42,8 +44,27 @@ public record NodeSet(Form form, String amount, String pool, int group) {
         COUNT,
         SHARE,
         REST,
+        /** The nodes of a region, which is the pool. See {@link RegionPart}. */
+        REGION,
         /** One step of a rolling restart, such as {@code random node 3}: the third of the pool in a random order. */
         STEP
+    }
+
+    /** What a set of the form {@link Form#REGION} selects, as in {@code replicas of eu-west-1}. */
+    public enum RegionPart {
+        REPLICAS,
+        /** The replicas and clients. */
+        NODES,
+        /** The replicas and clients of all other regions. */
+        OUTSIDE;
+
+        NodeTarget of(String region) {
+            return new NodeSet(Form.REGION, word(), region, NO_GROUP).target();
+        }
+
+        private String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
     }
 
     /** Returns the set that a target denotes unless it is also a role, or null. The amount is not validated. */
@@ -55,7 +76,7 @@ public record NodeSet(Form form, String amount, String pool, int group) {
             return new NodeSet(Form.RANGE, text, ALL, NO_GROUP);
         }
         Matcher parts = TEXT.matcher(text);
-        Form form = parts.matches() ? formOf(parts.group(1)) : null;
+        Form form = parts.matches() ? formOf(parts.group(1), parts.group(2) != null) : null;
         return form == null
                 ? null
                 : new NodeSet(
@@ -65,9 +86,13 @@ public record NodeSet(Form form, String amount, String pool, int group) {
                         parts.group(3) == null ? NO_GROUP : Integer.parseInt(parts.group(3)));
     }
 
-    private static @Nullable Form formOf(String amount) {
+    private static @Nullable Form formOf(String amount, boolean hasPool) {
         if (amount.equals(REST)) {
             return Form.REST;
+        } else if (hasPool
+                && Arrays.stream(RegionPart.values())
+                        .anyMatch(part -> part.word().equals(amount))) {
+            return Form.REGION;
         } else if (amount.endsWith("%")) {
             return Form.SHARE;
         } else if (COUNT.matcher(amount).matches()) {
@@ -109,6 +134,11 @@ public record NodeSet(Form form, String amount, String pool, int group) {
         return form == Form.COUNT || form == Form.SHARE;
     }
 
+    /** Returns what this set selects of its region. */
+    public RegionPart regionPart() {
+        return RegionPart.valueOf(amount.toUpperCase(Locale.ROOT));
+    }
+
     /** Returns the number in a count or a step. */
     public int number() {
         return Integer.parseInt(amount.replaceAll("\\D", ""));
@@ -140,6 +170,10 @@ public record NodeSet(Form form, String amount, String pool, int group) {
                         .ids()
                         .mapToObj(NodeTarget::node)
                         .forEach(nodes::add);
+            } else if (set != null && set.form == Form.REGION) {
+                throw new IllegalArgumentException(
+                        "region=" + set.pool + " has no known size yet, but each node has its own"
+                                + " start time: use region(name, topology, cluster)");
             } else if (set == null || !set.isSample()) {
                 nodes.add(target);
             } else if (set.form == Form.COUNT && targets.size() == 1) {
@@ -160,6 +194,8 @@ public record NodeSet(Form form, String amount, String pool, int group) {
     public String toString() {
         String start =
                 form != Form.COUNT ? amount : number() + (!pool.equals(ALL) ? "" : number() == 1 ? " node" : " nodes");
-        return start + (pool.equals(ALL) ? "" : " of " + pool) + (group == NO_GROUP ? "" : " of group " + group);
+        return start
+                + (pool.equals(ALL) && form != Form.REGION ? "" : " of " + pool)
+                + (group == NO_GROUP ? "" : " of group " + group);
     }
 }

@@ -71,6 +71,11 @@ public final class Partitions {
     @Internal
     public static LinkFault.Partition isolating(
             List<NodeTarget> nodes, Cluster cluster, boolean fromClients, Duration at) {
+        NodeSet only = nodes.size() == 1 ? NodeSet.of(nodes.getFirst()) : null;
+        if (only != null && only.form() == NodeSet.Form.REGION && fromClients) {
+            return new LinkFault.Partition(
+                    at, null, List.of(nodes, List.of(NodeSet.RegionPart.OUTSIDE.of(only.pool()))));
+        }
         if (nodes.stream().anyMatch(NodeSet::isNumeric)) {
             Set<NodeTarget> inside = new LinkedHashSet<>(nodes);
             Stream<NodeTarget> otherClients = range(cluster.replicas(), fromClients ? cluster.size() : 0).stream()

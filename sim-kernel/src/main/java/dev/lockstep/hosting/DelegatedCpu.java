@@ -38,9 +38,13 @@ public final class DelegatedCpu {
         NANOS.get()[0] += nanos;
     }
 
-    /** Returns the CPU time of the current thread plus the time attributed to it, in nanoseconds. */
+    /**
+     * Returns the CPU time of the current thread plus the time attributed to it, in nanoseconds. Only the difference between two
+     * readings has a meaning: a virtual thread reports no CPU time, so its elapsed time counts, which includes its delegates.
+     */
     public static long includingOwnNanos() {
-        return Threads.BEAN.getCurrentThreadCpuTime() + nanos();
+        long ownNanos = Threads.BEAN.getCurrentThreadCpuTime();
+        return ownNanos < 0 ? System.nanoTime() : ownNanos + nanos();
     }
 
     /** Returns the CPU time attributed to the current thread, in nanoseconds. */

@@ -3,7 +3,9 @@ package dev.lockstep.realtime;
 import dev.lockstep.node.Internal;
 import java.lang.constant.ClassDesc;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,6 +21,10 @@ public record HeapHistogram(long totalBytes, Map<String, Long> bytesByClass) {
 
     private static final Pattern ROW = Pattern.compile("^ *\\d+: +\\d+ +(\\d+) +(\\S+)", Pattern.MULTILINE);
     private static final Pattern TOTAL = Pattern.compile("^Total +\\d+ +(\\d+)", Pattern.MULTILINE);
+
+    /** G1's full collection does not compact nearly full regions, and lists their dead space under these classes. */
+    private static final List<String> FILLERS =
+            List.of("jdk.internal.vm.FillerObject", "[Ljdk.internal.vm.FillerElement;");
 
     /** Forces a full collection and returns the histogram, or empty if this JVM has none. */
     public static Optional<HeapHistogram> take() {
@@ -41,8 +47,13 @@ public record HeapHistogram(long totalBytes, Map<String, Long> bytesByClass) {
                 .results()
                 .forEach(row -> byClass.merge(row.group(2), Long.parseLong(row.group(1)), Long::sum));
         Matcher total = TOTAL.matcher(text);
+        long fillerBytes = FILLERS.stream()
+                .map(byClass::remove)
+                .filter(Objects::nonNull)
+                .mapToLong(Long::longValue)
+                .sum();
         return total.find(Math.max(0, text.lastIndexOf("Total")))
-                ? Optional.of(new HeapHistogram(Long.parseLong(total.group(1)), byClass))
+                ? Optional.of(new HeapHistogram(Long.parseLong(total.group(1)) - fillerBytes, byClass))
                 : Optional.empty();
     }
 

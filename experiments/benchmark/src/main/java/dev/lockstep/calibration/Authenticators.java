@@ -1,6 +1,7 @@
 package dev.lockstep.calibration;
 
 import dev.lockstep.host.CostModel;
+import dev.lockstep.hosting.DelegatedCpu;
 import dev.lockstep.node.CpuWork;
 import dev.lockstep.realtime.Cryptography;
 import java.time.Duration;
@@ -48,13 +49,13 @@ final class Authenticators {
         double[] nanos = new double[BATCHES];
         for (int batch = 0; batch < BATCHES; batch++) {
             long untilNanos = System.nanoTime() + each.toNanos() / BATCHES;
-            long beforeNanos = CpuClock.nanos();
+            long beforeNanos = DelegatedCpu.includingOwnNanos();
             int times = 0;
             do {
                 cryptography.execute(kind);
                 times++;
             } while (System.nanoTime() < untilNanos);
-            nanos[batch] = (double) (CpuClock.nanos() - beforeNanos) / times;
+            nanos[batch] = (double) (DelegatedCpu.includingOwnNanos() - beforeNanos) / times;
         }
         return Rounded.duration(new Median().evaluate(nanos, BATCHES / 2, BATCHES / 2));
     }

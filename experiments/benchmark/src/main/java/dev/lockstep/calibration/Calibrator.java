@@ -5,6 +5,7 @@ import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.execution.CompilerDirectives;
 import dev.lockstep.host.CostModel;
+import dev.lockstep.hosting.DelegatedCpu;
 import dev.lockstep.realtime.PayloadMode;
 import dev.lockstep.realtime.TurnProbe;
 import dev.lockstep.scenario.Checks;
@@ -128,7 +129,8 @@ public final class Calibrator {
         List<NodeProbe> timed = new ArrayList<>();
         for (String size : VALUE_SIZES) {
             progress.accept("callback costs, with values of " + size);
-            timed.addAll(stage(BUSY_CLIENTS, size, CpuClock::nanos).replicas());
+            timed.addAll(
+                    stage(BUSY_CLIENTS, size, DelegatedCpu::includingOwnNanos).replicas());
         }
         if (Stage.callbacks(timed) == 0) {
             check();
@@ -202,8 +204,8 @@ public final class Calibrator {
         progress.accept("warming up");
         Duration longest = stageTime.multipliedBy(WARM_UP_STAGES);
         // Use both kinds of probe; otherwise code compiled for one kind is deoptimized when the other appears.
-        Instruments instruments =
-                new Instruments(true, null, node -> new NodeProbe(node % 2 == 0 ? CpuClock::nanos : null));
+        Instruments instruments = new Instruments(
+                true, null, node -> new NodeProbe(node % 2 == 0 ? DelegatedCpu::includingOwnNanos : null));
         WarmUp warmUp = new WarmUp(
                 loaded(BUSY_CLIENTS, "100B", longest),
                 SEED,
@@ -301,9 +303,9 @@ public final class Calibrator {
                     StandardOpenOption.WRITE,
                     StandardOpenOption.DELETE_ON_CLOSE)) {
                 Histogram large = append(channel, LARGE_BYTES, MAX_LARGE, time);
-                long beforeNanos = CpuClock.nanos();
+                long beforeNanos = DelegatedCpu.includingOwnNanos();
                 Histogram small = append(channel, SMALL_BYTES, MAX_SMALL, time);
-                double cpuNanos = (double) (CpuClock.nanos() - beforeNanos) / small.getTotalCount();
+                double cpuNanos = (double) (DelegatedCpu.includingOwnNanos() - beforeNanos) / small.getTotalCount();
                 double byteNanos = (double) Math.max(0, large.getValueAtPercentile(50) - small.getValueAtPercentile(50))
                         / LARGE_BYTES;
                 return new DiskTrial(

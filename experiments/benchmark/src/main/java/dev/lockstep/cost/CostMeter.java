@@ -2,13 +2,12 @@ package dev.lockstep.cost;
 
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
+import dev.lockstep.hosting.DelegatedCpu;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.statistics.MedianRatio;
-import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadMXBean;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -24,8 +23,6 @@ final class CostMeter {
 
     private static final int WARM_UP_ROUNDS = 3;
     private static final int MEASURED_ROUNDS = 5;
-
-    private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
     private final CalibrationLoad load = new CalibrationLoad();
     private final List<Scenario> scenarios;
@@ -82,9 +79,9 @@ final class CostMeter {
 
     /** Returns the CPU time of one reference workload step, in nanoseconds. */
     private double calibrate() {
-        long start = THREADS.getCurrentThreadCpuTime();
+        long start = DelegatedCpu.includingOwnNanos();
         unusedSum += load.run(STEPS);
-        double nanos = (double) (THREADS.getCurrentThreadCpuTime() - start) / STEPS;
+        double nanos = (double) (DelegatedCpu.includingOwnNanos() - start) / STEPS;
         calibrations.add(nanos);
         return nanos;
     }

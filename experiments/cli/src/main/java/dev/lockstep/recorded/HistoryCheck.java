@@ -1,21 +1,14 @@
 package dev.lockstep.recorded;
 
-import com.google.common.primitives.Shorts;
 import dev.lockstep.check.Contradiction;
 import dev.lockstep.check.Judgement;
-import dev.lockstep.data.HeapLimit;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.data.TextFiles;
 import dev.lockstep.scenario.progress.ConsoleProgress;
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,7 +53,7 @@ public record HistoryCheck(
         HistoryModel<?, ?> named = modelName == null ? null : named(modelName);
         Object initialValue = initial == null ? null : initialValue(initial);
         progress.update("reading the history");
-        String text = read(file);
+        String text = TextFiles.read("history", file.toString());
         try {
             HistoryNotes notes = new HistoryNotes();
             List<RecordedEvent> events = HistoryText.events(text, notes);
@@ -74,23 +67,6 @@ public record HistoryCheck(
             return check(model, EventOrder.of(events, notes), initialValue, configurationLimit, notes, progress);
         } catch (InvalidInputException e) {
             throw new InvalidInputException(file + ": " + e.getMessage(), e);
-        }
-    }
-
-    /** Reads a history, which may be gzipped. */
-    private static String read(Path file) {
-        String place = "history=" + file;
-        if (Files.isDirectory(file)) {
-            throw new InvalidInputException(place + " must be a file, but is a directory");
-        }
-        try {
-            byte[] bytes = HeapLimit.readAllBytes("history", file);
-            boolean isGzipped =
-                    bytes.length > 2 && Shorts.fromBytes(bytes[1], bytes[0]) == (short) GZIPInputStream.GZIP_MAGIC;
-            InputStream stored = new ByteArrayInputStream(bytes);
-            return TextFiles.decode(place, isGzipped ? new GZIPInputStream(stored) : stored);
-        } catch (IOException e) {
-            throw new InvalidInputException(place + " must be a readable file", e);
         }
     }
 

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 public final class HeapLimit {
 
     private static final long BYTES_PER_MEGABYTE = 1_000_000;
-    private static final long MAX_ARRAY_LENGTH = Integer.MAX_VALUE - 8;
+    static final long MAX_ARRAY_LENGTH = Integer.MAX_VALUE - 8;
 
     private HeapLimit() {}
 
@@ -39,15 +39,25 @@ public final class HeapLimit {
      * @param field the field or option that names the file
      * @throws InvalidInputException if the file is too large for the heap or for an array
      */
-    public static byte[] readAllBytes(String field, Path file) throws IOException {
+    static byte[] readAllBytes(String field, Path file) throws IOException {
         long bytes = Files.size(file);
         if (bytes > MAX_ARRAY_LENGTH) {
             throw new InvalidInputException(field + "=" + file + " has " + bytes
                     + " bytes, but must be smaller than 2 GiB, whatever the heap size in LOCKSTEP_JAVA_OPTS");
         }
-        // the bytes and the string are live together, and decoding at best halves the size
-        require(field + "=" + file, bytes + bytes / 2);
+        requireText(field + "=" + file, bytes);
         return Files.readAllBytes(file);
+    }
+
+    /** Rejects text of this size if it cannot be decoded in the heap. */
+    static void requireText(String subject, long bytes) {
+        // two copies are live together, and decoding at best halves the size
+        require(subject, bytes + bytes / 2);
+    }
+
+    /** Returns a size above which {@link #requireText} rejects text. */
+    static long maxTextBytes() {
+        return Runtime.getRuntime().maxMemory() / 3 * 2 + 2;
     }
 
     /** Returns the error message for an exhausted heap. */

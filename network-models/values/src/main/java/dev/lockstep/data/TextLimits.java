@@ -28,7 +28,14 @@ public final class TextLimits {
     /** The maximum number of bytes per character. */
     private static final int MAX_BYTES_PER_CHARACTER = 4;
 
+    private static final long MAX_DOCUMENT_BYTES = (long) MAX_BYTES_PER_CHARACTER * MAX_CHARACTERS;
+
     private TextLimits() {}
+
+    /** Returns the size to which the file that a field names may expand. */
+    static long maxBytes(String field) {
+        return field.equals("scenario") || field.equals("suite") ? MAX_DOCUMENT_BYTES : HeapLimit.MAX_ARRAY_LENGTH;
+    }
 
     /**
      * Rejects a file that is too large to be valid YAML input, without reading it.
@@ -39,7 +46,7 @@ public final class TextLimits {
     public static void requireSmall(String field, Path file) {
         try {
             long bytes = Files.size(file);
-            if (bytes > (long) MAX_BYTES_PER_CHARACTER * MAX_CHARACTERS) {
+            if (bytes > MAX_DOCUMENT_BYTES) {
                 throw new InvalidInputException(field + "=" + file + " has " + bytes + " bytes, but must have at most "
                         + MAX_CHARACTERS + " characters");
             }

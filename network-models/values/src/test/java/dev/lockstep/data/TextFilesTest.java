@@ -3,12 +3,16 @@ package dev.lockstep.data;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,7 +59,7 @@ class TextFilesTest {
     @Test
     void whatIsNoTextIsRejected() throws IOException {
         assertRejected(new byte[] {'P', 'K', 3, 4, 0});
-        assertRejected(new byte[] {0x1F, (byte) 0x8B, 8});
+        assertRejected(new byte[] {0x28, (byte) 0xB5, 0x2F, (byte) 0xFD});
         assertRejected("from,to".getBytes(StandardCharsets.UTF_16LE));
         assertThatThrownBy(() -> TextFiles.read("csv", folder.toString())).hasMessageEndingWith(", but is a directory");
         assertThatThrownBy(() -> TextFiles.read("csv", "no-such.csv"))
@@ -70,5 +74,48 @@ class TextFilesTest {
 
     private Path write(byte[] bytes) throws IOException {
         return Files.write(folder.resolve("t.csv"), bytes);
+    }
+
+    @Test
+    void aGzippedFileReadsLikeTheUnpackedOneWhateverItsName(@TempDir Path directory) throws IOException {
+        Path file =
+                Files.write(directory.resolve("edges.csv"), gzipped("\uFEFFa,b\n".getBytes(StandardCharsets.UTF_8)));
+        Files.write(file, gzipped("c,d\n".getBytes(StandardCharsets.UTF_8)), StandardOpenOption.APPEND);
+
+        assertThat(TextFiles.read("edgeList", file.toString())).isEqualTo("a,b\nc,d\n");
+    }
+
+    @Test
+    void aGzipFileThatIsCutAnywhereOrCorruptedIsNamedAsSuch(@TempDir Path directory) throws IOException {
+        byte[] whole = gzipped("source,target\n0,1\n".getBytes(StandardCharsets.UTF_8));
+        Path file = directory.resolve("edges.csv.gz");
+        for (int length = 2; length < whole.length; length++) {
+            Files.write(file, Arrays.copyOf(whole, length));
+            assertThatThrownBy(() -> TextFiles.read("edgeList", file.toString()))
+                    .isInstanceOf(InvalidInputException.class)
+                    .hasMessageStartingWith("edgeList=" + file + " is a truncated gzip file");
+        }
+        whole[whole.length - Long.BYTES] ^= 1;
+        Files.write(file, whole);
+        assertThatThrownBy(() -> TextFiles.read("edgeList", file.toString()))
+                .hasMessageStartingWith("edgeList=" + file + " is a corrupted gzip file");
+    }
+
+    @Test
+    void aGzipFileIsRejectedAtItsLimitWithoutReadingTheRest() throws IOException {
+        byte[] whole = gzipped(new byte[1_000_000]);
+        byte[] withoutEnd = Arrays.copyOf(whole, whole.length - 20);
+
+        assertThat(Gzip.open("csv=big", whole, 1_000_000).readAllBytes()).hasSize(1_000_000);
+        assertThatThrownBy(() -> Gzip.open("csv=big", withoutEnd, 1_000))
+                .hasMessage("csv=big must expand to at most 1000 bytes, but has more");
+    }
+
+    private static byte[] gzipped(byte[] bytes) throws IOException {
+        ByteArrayOutputStream packed = new ByteArrayOutputStream();
+        try (GZIPOutputStream gzip = new GZIPOutputStream(packed)) {
+            gzip.write(bytes);
+        }
+        return packed.toByteArray();
     }
 }

@@ -4,7 +4,6 @@ import dev.lockstep.cli.CommandLines;
 import dev.lockstep.cli.CommandSession.SharedOption;
 import dev.lockstep.cli.ExperimentOptions;
 import dev.lockstep.cli.Exports;
-import dev.lockstep.cli.OptionValues;
 import dev.lockstep.cli.PictureOption;
 import dev.lockstep.cli.ScenarioSource;
 import dev.lockstep.cli.ShrinkSession;
@@ -30,6 +29,7 @@ import dev.lockstep.store.Arguments;
 import dev.lockstep.store.EarlierResults;
 import dev.lockstep.sweep.FailedRun;
 import dev.lockstep.sweep.Seeds;
+import dev.lockstep.sweep.Sweep;
 import dev.lockstep.threshold.Thresholds;
 import java.nio.file.Path;
 import java.util.List;
@@ -121,7 +121,7 @@ public final class RunCommand extends Subcommand implements Watchable {
     private void validateOptions() {
         Integer parallel = inputs.parallel();
         if (parallel != null) {
-            OptionValues.requirePositive("--parallel", parallel);
+            Sweep.requireWorkers(parallel);
         }
         picture.validate();
         inputs.export().parse(session, inputs.out(), picture.files());

@@ -213,7 +213,9 @@ final class CallbackWatchdog implements AutoCloseable {
             boolean awaitsInput = cpuNow == polledCpuNanos
                     && !frames.isEmpty()
                     && frames.getLast().isNativeMethod();
-            boolean isWaiting = worker == null && (awaitsInput || sampler.state(thread) != Thread.State.RUNNABLE);
+            // a virtual thread reports no CPU time, so all its time counts
+            boolean isWaiting =
+                    worker == null && (cpuNow < 0 || awaitsInput || sampler.state(thread) != Thread.State.RUNNABLE);
             polledCpuNanos = cpuNow;
             waitedNanos += isWaiting ? pollNanos : 0;
             long blockedNanos = sampler.mayBeSuspended() ? 0 : waitedNanos;

@@ -11,11 +11,13 @@ import dev.lockstep.fault.GroupRole;
 import dev.lockstep.fault.MachineTargets;
 import dev.lockstep.fault.NodeSet;
 import dev.lockstep.fault.NodeTarget;
+import dev.lockstep.fault.Partitions;
 import dev.lockstep.fault.RegionTargets;
 import dev.lockstep.fault.Trigger;
 import dev.lockstep.groups.GroupIds;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.scenario.faults.ClusterSetup;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -201,7 +203,7 @@ final class FaultTargets {
 
     /** Returns the node ids or machine ids from which a set selects. There is at least one. */
     List<NodeTarget> pool(NodeSet set) {
-        FaultTargets scoped = set.group() == NO_GROUP ? this : within(TextNode.valueOf(String.valueOf(set.group())));
+        FaultTargets scoped = inGroupOf(set);
         String name = set.pool();
         if (name.equals(ALL)) {
             return scoped.range(0, scoped.scope().replicas());
@@ -218,6 +220,21 @@ final class FaultTargets {
         return scoped.read(OF, TextNode.valueOf(name), false).stream()
                 .flatMap(target -> MachineTargets.nodes(target, cluster))
                 .toList();
+    }
+
+    /** Returns the nodes of a set of the form {@link NodeSet.Form#REGION}. */
+    List<NodeTarget> regionNodes(NodeSet set) {
+        NodeSet.RegionPart part = set.regionPart();
+        List<NodeTarget> inside = inGroupOf(set).region("region", set.pool(), part != NodeSet.RegionPart.REPLICAS);
+        return part == NodeSet.RegionPart.OUTSIDE
+                ? Partitions.isolating(inside, cluster, true, Duration.ZERO)
+                        .groups()
+                        .getLast()
+                : inside;
+    }
+
+    private FaultTargets inGroupOf(NodeSet set) {
+        return set.group() == NO_GROUP ? this : within(TextNode.valueOf(String.valueOf(set.group())));
     }
 
     private List<NodeTarget> readSet(String field, NodeSet set) {

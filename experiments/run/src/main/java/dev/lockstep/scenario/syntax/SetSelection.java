@@ -90,6 +90,8 @@ final class SetSelection {
                     .mapToObj(NodeTarget::node)
                     .filter(listed::add)
                     .forEach(nodes::add);
+        } else if (set.form() == NodeSet.Form.REGION) {
+            targets.regionNodes(set).stream().filter(listed::add).forEach(nodes::add);
         } else {
             items.add(new Item(set, targets.pool(set), scope, nodes));
         }

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -34,16 +35,49 @@ class CallbackWatchdogTest {
         }
     }
 
+    @Tag("ci")
+    @Test
+    void aCallbackThatSpinsOnAThreadWithoutCpuTimeIsAborted() {
+        WaitingCallback callback = new WaitingCallback();
+        CallbackWatchdog.Sampler virtual = new CallbackWatchdog.Sampler() {
+            @Override
+            public long cpuNanos(Thread thread) {
+                return -1;
+            }
+
+            @Override
+            public Thread.State state(Thread thread) {
+                return Thread.State.RUNNABLE;
+            }
+        };
+
+        // a wait would end in a native method, and count as one for input
+        try (CallbackWatchdog watchdog =
+                CallbackWatchdog.start(callback.spinning(), Duration.ofMillis(100), stuck -> {}, virtual)) {
+            while (callback.polls.getCount() > 0) {
+                Thread.onSpinWait();
+            }
+
+            assertThat(watchdog.violation()).isNotNull();
+        }
+    }
+
     private static final class WaitingCallback implements CallbackWatchdog.Callbacks {
 
         /** Twice the polls of one budget. */
         final CountDownLatch polls = new CountDownLatch(100);
 
         private boolean isAborted;
+        private boolean isSpinning;
+
+        WaitingCallback spinning() {
+            isSpinning = true;
+            return this;
+        }
 
         @Override
         public Running runningOn(Thread thread) {
-            if (thread.getState() == Thread.State.WAITING) {
+            if (isSpinning || thread.getState() == Thread.State.WAITING) {
                 polls.countDown();
             }
             // ends when it is aborted, so that the watchdog does not stop the test's thread
