@@ -18,23 +18,30 @@ public final class TargetLists {
      * then has nothing to act on. That must not become an empty list, which means all nodes.
      */
     public static Optional<Fault> map(Fault fault, UnaryOperator<List<NodeTarget>> change) {
-        if (fault instanceof LinkFault.Partition partition) {
-            List<List<NodeTarget>> sides = partition.groups().stream()
-                    .map(change)
-                    .filter(side -> !side.isEmpty())
-                    .toList();
-            return sides.size() < 2
-                    ? Optional.empty()
-                    : Optional.of(
-                            new LinkFault.Partition(partition.at(), partition.lasts(), sides, partition.transport()));
-        } else if (fault instanceof Fault.Overload overload) {
-            return with(fault, "nodes", overload.nodes(), change);
-        } else if (fault instanceof LinkFault.RoundPartitions rounds) {
-            return with(fault, "nodes", rounds.nodes(), change);
-        } else if (fault instanceof NodeFault.Byzantine byzantine) {
-            return with(fault, "victims", byzantine.victims(), change);
-        } else if (fault instanceof NodeFault.ResetConnection reset) {
-            return with(fault, "peers", reset.peers(), change);
+        switch (fault) {
+            case LinkFault.Partition partition -> {
+                List<List<NodeTarget>> sides = partition.groups().stream()
+                        .map(change)
+                        .filter(side -> !side.isEmpty())
+                        .toList();
+                return sides.size() < 2
+                        ? Optional.empty()
+                        : Optional.of(new LinkFault.Partition(
+                                partition.at(), partition.lasts(), sides, partition.transport()));
+            }
+            case Fault.Overload overload -> {
+                return with(fault, "nodes", overload.nodes(), change);
+            }
+            case LinkFault.RoundPartitions rounds -> {
+                return with(fault, "nodes", rounds.nodes(), change);
+            }
+            case NodeFault.Byzantine byzantine -> {
+                return with(fault, "victims", byzantine.victims(), change);
+            }
+            case NodeFault.ResetConnection reset -> {
+                return with(fault, "peers", reset.peers(), change);
+            }
+            default -> {}
         }
         Ends ends = Ends.of(fault);
         return with(fault, "from", ends.from, change).flatMap(changed -> with(changed, "to", ends.to, change));
@@ -65,16 +72,13 @@ public final class TargetLists {
     public record Ends(List<NodeTarget> from, List<NodeTarget> to) {
 
         public static Ends of(Fault fault) {
-            if (fault instanceof LinkFault.Degrade degrade) {
-                return new Ends(degrade.from(), degrade.to());
-            } else if (fault instanceof LinkFault.OneWay oneWay) {
-                return new Ends(oneWay.from(), oneWay.to());
-            } else if (fault instanceof LinkFault.DropMessages drop) {
-                return new Ends(drop.from(), drop.to());
-            } else if (fault instanceof LinkFault.DelayMessages delay) {
-                return new Ends(delay.from(), delay.to());
-            }
-            return new Ends(List.of(), List.of());
+            return switch (fault) {
+                case LinkFault.Degrade degrade -> new Ends(degrade.from(), degrade.to());
+                case LinkFault.OneWay oneWay -> new Ends(oneWay.from(), oneWay.to());
+                case LinkFault.DropMessages drop -> new Ends(drop.from(), drop.to());
+                case LinkFault.DelayMessages delay -> new Ends(delay.from(), delay.to());
+                default -> new Ends(List.of(), List.of());
+            };
         }
     }
 }

@@ -84,28 +84,21 @@ public record NetworkCut(int count, IntUnaryOperator partOf, long lookaheadNanos
     }
 
     private static double minimum(Distribution delay) {
-        if (delay instanceof Constant constant) {
-            return constant.value();
-        } else if (delay instanceof Uniform uniform) {
-            return uniform.minimum();
-        } else if (delay instanceof Normal normal) {
-            return normal.mean() - DEVIATIONS * normal.standardDeviation();
-        } else if (delay instanceof LogNormal logNormal) {
-            return StrictMath.exp(logNormal.logMean() - DEVIATIONS * logNormal.logDeviation());
-        } else if (delay instanceof Shifted shifted) {
-            return shifted.offset() + minimum(shifted.distribution());
-        } else if (delay instanceof Pareto pareto) {
-            return pareto.scale();
-        } else if (delay instanceof Empirical empirical) {
-            return Collections.min(empirical.samples());
-        } else if (delay instanceof Quantiles quantiles) {
-            return quantiles.points().get(0).value();
-        } else if (delay instanceof Mixture mixture) {
-            return mixture.parts().stream()
-                    .mapToDouble(part -> minimum(part.distribution()))
-                    .min()
-                    .orElse(0);
-        }
-        return 0;
+        return switch (delay) {
+            case Constant constant -> constant.value();
+            case Uniform uniform -> uniform.minimum();
+            case Normal normal -> normal.mean() - DEVIATIONS * normal.standardDeviation();
+            case LogNormal logNormal -> StrictMath.exp(logNormal.logMean() - DEVIATIONS * logNormal.logDeviation());
+            case Shifted shifted -> shifted.offset() + minimum(shifted.distribution());
+            case Pareto pareto -> pareto.scale();
+            case Empirical empirical -> Collections.min(empirical.samples());
+            case Quantiles quantiles -> quantiles.points().get(0).value();
+            case Mixture mixture ->
+                mixture.parts().stream()
+                        .mapToDouble(part -> minimum(part.distribution()))
+                        .min()
+                        .orElse(0);
+            default -> 0;
+        };
     }
 }

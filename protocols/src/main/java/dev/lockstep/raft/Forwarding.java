@@ -68,28 +68,31 @@ final class Forwarding {
                 && !isStopping
                 && !server.isWitness
                 && server.configuration().isMember(server.id);
-        if (message instanceof ClientRequest request) {
-            if (serves) {
-                onCommand(context, from, request.command());
-            } else if (request.command() instanceof Command.Execute write) {
-                reject(context, from, new NotServing(false, write.session(), write.sequence()));
+        switch (message) {
+            case ClientRequest request -> {
+                if (serves) {
+                    onCommand(context, from, request.command());
+                } else if (request.command() instanceof Command.Execute write) {
+                    reject(context, from, new NotServing(false, write.session(), write.sequence()));
+                }
             }
-        } else if (message instanceof ReadRequest request) {
-            if (!serves) {
-                reject(context, from, new NotServing(true, request.nonce(), request.number()));
-            } else if (!reads.serveLocally(context, from, request)) {
-                readLoop.onRequest(context, from, request);
+            case ReadRequest request -> {
+                if (!serves) {
+                    reject(context, from, new NotServing(true, request.nonce(), request.number()));
+                } else if (!reads.serveLocally(context, from, request)) {
+                    readLoop.onRequest(context, from, request);
+                }
             }
-        } else if (message instanceof ReadinessCheck check) {
-            if (serves && Role.leaderKnownTo(server.role(), server.id) != NOBODY) {
-                context.send(from, new RequestAccepted(check.read()));
+            case ReadinessCheck check -> {
+                if (serves && Role.leaderKnownTo(server.role(), server.id) != NOBODY) {
+                    context.send(from, new RequestAccepted(check.read()));
+                }
             }
-        } else if (message instanceof Proposal proposal) {
-            onProposal(context, proposal);
-        } else if (message instanceof ReadIndex response) {
-            readLoop.onReadIndex(response);
-        } else {
-            return false;
+            case Proposal proposal -> onProposal(context, proposal);
+            case ReadIndex response -> readLoop.onReadIndex(response);
+            default -> {
+                return false;
+            }
         }
         return true;
     }

@@ -239,16 +239,17 @@ final class Membership {
     private void checkInEffect(RaftAction action) {
         Configuration latest = server.log.configurations().latest();
         check(isCommitted() && !latest.isJoint(), "a change succeeds only when its final configuration is committed");
-        if (action instanceof RaftAction.AddServer add) {
-            check(latest.isVoter(add.server()), "an added server is a voter");
-        } else if (action instanceof RaftAction.AddLearner add) {
-            check(latest.isLearner(add.server()), "an added learner is a learner");
-        } else if (action instanceof RaftAction.RemoveServer remove) {
-            checkNot(latest.isMember(remove.server()), "a removed server is not a member");
-        } else if (action instanceof RaftAction.ChangeVoters wanted) {
-            for (int id = 0; id < server.servers; id++) {
-                check(latest.isVoter(id) == wanted.voters().contains(id), "the voters are the requested ones");
+        switch (action) {
+            case RaftAction.AddServer add -> check(latest.isVoter(add.server()), "an added server is a voter");
+            case RaftAction.AddLearner add -> check(latest.isLearner(add.server()), "an added learner is a learner");
+            case RaftAction.RemoveServer remove ->
+                checkNot(latest.isMember(remove.server()), "a removed server is not a member");
+            case RaftAction.ChangeVoters wanted -> {
+                for (int id = 0; id < server.servers; id++) {
+                    check(latest.isVoter(id) == wanted.voters().contains(id), "the voters are the requested ones");
+                }
             }
+            case RaftAction.TransferLeadership _ -> {}
         }
     }
 

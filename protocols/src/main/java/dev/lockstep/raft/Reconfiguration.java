@@ -18,20 +18,17 @@ public final class Reconfiguration {
 
     /** Returns why an action is invalid for this number of replicas, or null if it is valid. */
     static @Nullable String argumentError(RaftAction action, int replicas) {
-        if (action instanceof TransferLeadership transfer) {
-            return argumentError("to", transfer.to(), replicas);
-        } else if (action instanceof AddServer add) {
-            return argumentError("server", add.server(), replicas);
-        } else if (action instanceof AddLearner add) {
-            return argumentError("server", add.server(), replicas);
-        } else if (action instanceof RemoveServer remove) {
-            return argumentError("server", remove.server(), replicas);
-        } else if (action instanceof ChangeVoters change) {
-            int first = change.voters().get(0);
-            int last = change.voters().getLast();
-            return argumentError("voters", first < 0 ? first : last, replicas);
-        }
-        return null;
+        return switch (action) {
+            case TransferLeadership transfer -> argumentError("to", transfer.to(), replicas);
+            case AddServer add -> argumentError("server", add.server(), replicas);
+            case AddLearner add -> argumentError("server", add.server(), replicas);
+            case RemoveServer remove -> argumentError("server", remove.server(), replicas);
+            case ChangeVoters change -> {
+                int first = change.voters().getFirst();
+                int last = change.voters().getLast();
+                yield argumentError("voters", first < 0 ? first : last, replicas);
+            }
+        };
     }
 
     private static @Nullable String argumentError(String field, int server, int replicas) {
@@ -44,17 +41,21 @@ public final class Reconfiguration {
     static Configuration target(Configuration from, RaftAction action) {
         BitSet voters = (BitSet) from.voters().clone();
         BitSet learners = (BitSet) from.learners().clone();
-        if (action instanceof AddServer add) {
-            voters.set(add.server());
-        } else if (action instanceof AddLearner add) {
-            voters.clear(add.server());
-            learners.set(add.server());
-        } else if (action instanceof RemoveServer remove) {
-            voters.clear(remove.server());
-            learners.clear(remove.server());
-        } else if (action instanceof ChangeVoters change) {
-            voters.clear();
-            change.voters().forEach(voters::set);
+        switch (action) {
+            case AddServer add -> voters.set(add.server());
+            case AddLearner add -> {
+                voters.clear(add.server());
+                learners.set(add.server());
+            }
+            case RemoveServer remove -> {
+                voters.clear(remove.server());
+                learners.clear(remove.server());
+            }
+            case ChangeVoters change -> {
+                voters.clear();
+                change.voters().forEach(voters::set);
+            }
+            case TransferLeadership _ -> {}
         }
         return Configuration.of(voters, learners);
     }

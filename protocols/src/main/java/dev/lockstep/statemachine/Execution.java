@@ -21,12 +21,15 @@ final class Execution {
     }
 
     Result apply(long index, Command command) {
-        if (command instanceof Command.Execute execute) {
-            return execute(index, execute);
-        } else if (command instanceof Command.OpenSession open) {
-            return sessions.open(index, open) ? Result.OPENED : Result.ANOTHER_IS_OPEN;
-        } else if (command instanceof Command.Tick) {
-            sessions.tick();
+        switch (command) {
+            case Command.Execute execute -> {
+                return execute(index, execute);
+            }
+            case Command.OpenSession open -> {
+                return sessions.open(index, open) ? Result.OPENED : Result.ANOTHER_IS_OPEN;
+            }
+            case Command.Tick _ -> sessions.tick();
+            case Command.NoOp _ -> {}
         }
         return Result.NOTHING;
     }

@@ -15,18 +15,19 @@ record BftNarrator(Narrator others) implements Narrator {
 
     @Override
     public @Nullable Telling tell(int node, ProtocolEvent event) {
-        if (event instanceof BftEvent.EnteredRound entered) {
-            return Telling.step("enters round " + entered.round()
-                    + (entered.height() == 0 ? "" : " of height " + entered.height()) + ", led by node "
-                    + entered.leader());
-        } else if (event instanceof BftEvent.Endorsed vote) {
-            return Telling.step("votes to decide block " + vote.block() + " in round " + vote.round() + " of height "
-                    + vote.height());
-        } else if (event instanceof BftEvent.Committed committed) {
-            return Telling.step("commits block " + committed.block() + " at height " + committed.height() + " ("
-                    + operations(committed.operations()) + ")");
-        }
-        return others.tell(node, event);
+        return switch (event) {
+            case BftEvent.EnteredRound entered ->
+                Telling.step("enters round " + entered.round()
+                        + (entered.height() == 0 ? "" : " of height " + entered.height()) + ", led by node "
+                        + entered.leader());
+            case BftEvent.Endorsed vote ->
+                Telling.step("votes to decide block " + vote.block() + " in round " + vote.round() + " of height "
+                        + vote.height());
+            case BftEvent.Committed committed ->
+                Telling.step("commits block " + committed.block() + " at height " + committed.height() + " ("
+                        + operations(committed.operations()) + ")");
+            default -> others.tell(node, event);
+        };
     }
 
     @Override

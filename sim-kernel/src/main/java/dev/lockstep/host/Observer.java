@@ -7,6 +7,9 @@ import java.util.List;
 /**
  * A listener for the events of a run, which it receives in order: the protocol's own events, {@link NodeLifecycle}
  * events, and the events of clients, workloads and faults.
+ *
+ * <p>Lockstep's own observers, invariants and measures select their few events with a chain of {@code instanceof}. Dozens of them
+ * see every event, and with a pattern {@code switch}, which is linked at run time, a run took 5 to 15 % longer.
  */
 @FunctionalInterface
 public interface Observer {

@@ -64,19 +64,19 @@ public final class KeyValueModel implements ValueModel<Operation, Outcome, KeyVa
         Value current = cell.value();
         Outcome expected = Outcome.DONE;
         Cell next = cell;
-        if (operation instanceof KeyValueOperation.Get) {
-            expected = new Outcome(true, current);
-        } else if (operation instanceof KeyValueOperation.Put put) {
-            next = new Cell(put.value());
-        } else if (operation instanceof KeyValueOperation.Append append) {
-            next = new Cell(current == null ? append.value() : current.append(append.value()));
-        } else if (operation instanceof KeyValueOperation.Delete) {
-            next = ABSENT;
-        } else if (operation instanceof KeyValueOperation.CompareAndSet compareAndSet) {
-            boolean matches =
-                    current == null ? compareAndSet.expected() == null : current.equals(compareAndSet.expected());
-            expected = new Outcome(matches, current);
-            next = matches ? new Cell(compareAndSet.update()) : cell;
+        switch (operation) {
+            case KeyValueOperation.Get _ -> expected = new Outcome(true, current);
+            case KeyValueOperation.Put put -> next = new Cell(put.value());
+            case KeyValueOperation.Append append ->
+                next = new Cell(current == null ? append.value() : current.append(append.value()));
+            case KeyValueOperation.Delete _ -> next = ABSENT;
+            case KeyValueOperation.CompareAndSet compareAndSet -> {
+                boolean matches =
+                        current == null ? compareAndSet.expected() == null : current.equals(compareAndSet.expected());
+                expected = new Outcome(matches, current);
+                next = matches ? new Cell(compareAndSet.update()) : cell;
+            }
+            default -> {}
         }
         return result == null || result.equals(expected) ? next : null;
     }
@@ -94,14 +94,13 @@ public final class KeyValueModel implements ValueModel<Operation, Outcome, KeyVa
 
     @Override
     public @Nullable Object written(Operation operation, @Nullable Outcome result) {
-        if (operation instanceof KeyValueOperation.Put put) {
-            return new Cell(put.value());
-        } else if (operation instanceof KeyValueOperation.Delete) {
-            return ABSENT;
-        } else if (operation instanceof KeyValueOperation.CompareAndSet compareAndSet) {
-            return result == null || result.applied() ? new Cell(compareAndSet.update()) : null;
-        }
-        return null;
+        return switch (operation) {
+            case KeyValueOperation.Put put -> new Cell(put.value());
+            case KeyValueOperation.Delete _ -> ABSENT;
+            case KeyValueOperation.CompareAndSet compareAndSet ->
+                result == null || result.applied() ? new Cell(compareAndSet.update()) : null;
+            default -> null;
+        };
     }
 
     @Override

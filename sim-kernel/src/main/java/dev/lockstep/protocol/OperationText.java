@@ -20,14 +20,12 @@ public final class OperationText {
             return operation.kind();
         }
         String access = keyed.kind() + " " + keyed.key();
-        if (keyed instanceof Put put) {
-            return access + " " + value(put.value());
-        } else if (keyed instanceof Append append) {
-            return access + " " + value(append.value());
-        } else if (keyed instanceof CompareAndSet swap) {
-            return access + " " + value(swap.expected()) + " to " + value(swap.update());
-        }
-        return access;
+        return switch (keyed) {
+            case Put put -> access + " " + value(put.value());
+            case Append append -> access + " " + value(append.value());
+            case CompareAndSet swap -> access + " " + value(swap.expected()) + " to " + value(swap.update());
+            case KeyValueOperation.Get _, KeyValueOperation.Delete _ -> access;
+        };
     }
 
     /**

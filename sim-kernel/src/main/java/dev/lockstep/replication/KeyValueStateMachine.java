@@ -102,14 +102,13 @@ public final class KeyValueStateMachine implements StateMachine {
 
     static byte[] encode(KeyValueOperation operation, boolean isPadded) {
         Bytes out = new Bytes().putString(operation.key());
-        if (operation instanceof Put put) {
-            out.putInt(PUT).putValue(put.value(), isPadded);
-        } else if (operation instanceof Append append) {
-            out.putInt(APPEND).putValue(append.value(), isPadded);
-        } else if (operation instanceof CompareAndSet swap) {
-            out.putInt(COMPARE_AND_SET).putValue(swap.expected(), isPadded).putValue(swap.update(), isPadded);
-        } else {
-            out.putInt(operation instanceof Delete ? DELETE : GET);
+        switch (operation) {
+            case Put put -> out.putInt(PUT).putValue(put.value(), isPadded);
+            case Append append -> out.putInt(APPEND).putValue(append.value(), isPadded);
+            case CompareAndSet swap ->
+                out.putInt(COMPARE_AND_SET).putValue(swap.expected(), isPadded).putValue(swap.update(), isPadded);
+            case Get _ -> out.putInt(GET);
+            case Delete _ -> out.putInt(DELETE);
         }
         return out.toArray();
     }

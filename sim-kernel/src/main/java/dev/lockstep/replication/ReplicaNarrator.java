@@ -10,27 +10,22 @@ final class ReplicaNarrator implements Narrator {
 
     @Override
     public @Nullable Telling tell(int node, ProtocolEvent event) {
-        if (event instanceof ReplicaEvent.BecameLeader elected) {
-            return Telling.turn("becomes leader of term " + elected.term());
-        } else if (event instanceof ReplicaEvent.SteppedDown) {
-            return Telling.turn("steps down");
-        } else if (event instanceof ReplicaEvent.Status) {
-            return Telling.DETAIL;
-        } else if (event instanceof ReplicaEvent.Applied applied) {
-            return Telling.step("applies index " + applied.index() + content(applied));
-        } else if (event instanceof ReadOrRetry entry) {
-            return Telling.step((entry.isRead() ? "serves a read" : "ignores a retry") + " at index " + entry.index()
-                    + " (operation " + entry.operationId() + ")");
-        } else if (event instanceof ReplicaEvent.SnapshotTaken taken) {
-            return Telling.step("takes a snapshot up to index " + taken.index());
-        } else if (event instanceof ReplicaEvent.SnapshotInstalled installed) {
-            return Telling.turn("installs a snapshot up to index " + installed.index());
-        } else if (event instanceof ReplicaEvent.MembersChanged changed) {
-            return Telling.turn("learns that the voters are " + changed.voters());
-        } else if (event instanceof ReplicaEvent.Restarted restarted) {
-            return Telling.turn("restarts the library" + (restarted.isNewMember() ? " as a new member" : ""));
-        }
-        return null;
+        return switch (event) {
+            case ReplicaEvent.BecameLeader elected -> Telling.turn("becomes leader of term " + elected.term());
+            case ReplicaEvent.SteppedDown _ -> Telling.turn("steps down");
+            case ReplicaEvent.Status _ -> Telling.DETAIL;
+            case ReplicaEvent.Applied applied -> Telling.step("applies index " + applied.index() + content(applied));
+            case ReadOrRetry entry ->
+                Telling.step((entry.isRead() ? "serves a read" : "ignores a retry") + " at index " + entry.index()
+                        + " (operation " + entry.operationId() + ")");
+            case ReplicaEvent.SnapshotTaken taken -> Telling.step("takes a snapshot up to index " + taken.index());
+            case ReplicaEvent.SnapshotInstalled installed ->
+                Telling.turn("installs a snapshot up to index " + installed.index());
+            case ReplicaEvent.MembersChanged changed -> Telling.turn("learns that the voters are " + changed.voters());
+            case ReplicaEvent.Restarted restarted ->
+                Telling.turn("restarts the library" + (restarted.isNewMember() ? " as a new member" : ""));
+            default -> null;
+        };
     }
 
     private static String content(ReplicaEvent.Applied applied) {

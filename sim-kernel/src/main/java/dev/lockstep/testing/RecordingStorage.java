@@ -157,18 +157,20 @@ public final class RecordingStorage implements Storage {
 
     private void write(Write write) {
         writes.add(write);
-        if (write instanceof Write.Put put) {
-            cells.put(put.cell(), put.value());
-        } else if (write instanceof Write.Remove remove) {
-            cells.remove(remove.cell());
-        } else if (write instanceof Write.Append append) {
-            log.add(append.logRecord());
-        } else if (write instanceof Write.Truncate truncate) {
-            log.subList((int) (truncate.position() - firstPosition), log.size()).clear();
-        } else if (write instanceof Write.DiscardBefore discard && discard.position() > firstPosition) {
-            log.subList(0, (int) Math.min(log.size(), discard.position() - firstPosition))
-                    .clear();
-            firstPosition = discard.position();
+        switch (write) {
+            case Write.Put put -> cells.put(put.cell(), put.value());
+            case Write.Remove remove -> cells.remove(remove.cell());
+            case Write.Append append -> log.add(append.logRecord());
+            case Write.Truncate truncate ->
+                log.subList((int) (truncate.position() - firstPosition), log.size())
+                        .clear();
+            case Write.DiscardBefore discard
+            when discard.position() > firstPosition -> {
+                log.subList(0, (int) Math.min(log.size(), discard.position() - firstPosition))
+                        .clear();
+                firstPosition = discard.position();
+            }
+            case Write.DiscardBefore _ -> {}
         }
         recorder.accept(new Effect.Written(write));
     }

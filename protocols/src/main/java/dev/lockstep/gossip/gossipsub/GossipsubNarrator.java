@@ -10,22 +10,19 @@ final class GossipsubNarrator implements Narrator {
 
     @Override
     public Telling tell(int node, ProtocolEvent event) {
-        if (event instanceof BroadcastEvent.Broadcast sent) {
-            return Telling.step("publishes message " + sent.message());
-        } else if (event instanceof BroadcastEvent.Delivered delivered) {
-            return Telling.step("delivers message " + delivered.message());
-        } else if (event instanceof GossipsubEvent.Requested requested) {
-            return Telling.step("requests missing message " + requested.message());
-        } else if (event instanceof GossipsubEvent.Dropped dropped) {
-            return Telling.step("drops message " + dropped.message() + ", because its queue for node " + dropped.peer()
-                    + " is full");
-        } else if (event instanceof BroadcastEvent.Linked linked) {
-            return Telling.step("adds node " + linked.neighbour() + " to its mesh");
-        } else if (event instanceof BroadcastEvent.Unlinked unlinked) {
-            return Telling.step("removes node " + unlinked.neighbour() + " from its mesh");
-        } else if (event instanceof BroadcastEvent.NeighboursChanged changed && changed.neighbours() == 0) {
-            return Telling.turn("has an empty mesh");
-        }
-        return Telling.DETAIL;
+        return switch (event) {
+            case BroadcastEvent.Broadcast sent -> Telling.step("publishes message " + sent.message());
+            case BroadcastEvent.Delivered delivered -> Telling.step("delivers message " + delivered.message());
+            case GossipsubEvent.Requested requested -> Telling.step("requests missing message " + requested.message());
+            case GossipsubEvent.Dropped dropped ->
+                Telling.step("drops message " + dropped.message() + ", because its queue for node " + dropped.peer()
+                        + " is full");
+            case BroadcastEvent.Linked linked -> Telling.step("adds node " + linked.neighbour() + " to its mesh");
+            case BroadcastEvent.Unlinked unlinked ->
+                Telling.step("removes node " + unlinked.neighbour() + " from its mesh");
+            case BroadcastEvent.NeighboursChanged changed
+            when changed.neighbours() == 0 -> Telling.turn("has an empty mesh");
+            default -> Telling.DETAIL;
+        };
     }
 }

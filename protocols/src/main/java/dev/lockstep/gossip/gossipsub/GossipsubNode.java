@@ -65,38 +65,37 @@ final class GossipsubNode implements Node {
 
     @Override
     public void receive(NodeContext context, int from, Message message) {
-        if (message instanceof Publish publish) {
-            publish(context, from, publish);
-        } else if (message instanceof PeerConnection.Closed closed) {
-            peers.connectionClosed(context, closed.peer());
-        } else if (message instanceof GossipsubMessage own) {
-            Peer peer = peers.receive(context, from, own);
-            if (peer != null) {
-                process(context, peer, own);
+        switch (message) {
+            case Publish publish -> publish(context, from, publish);
+            case PeerConnection.Closed closed -> peers.connectionClosed(context, closed.peer());
+            case GossipsubMessage own -> {
+                Peer peer = peers.receive(context, from, own);
+                if (peer != null) {
+                    process(context, peer, own);
+                }
             }
+            default -> {}
         }
     }
 
     /** 1.0, "Message Processing". */
     private void process(NodeContext context, Peer peer, GossipsubMessage message) {
-        if (message instanceof Item item) {
-            onItem(context, peer, item);
-        } else if (message instanceof IDontWant notice) {
-            if (!seen.contains(notice.id()) || validating.containsKey(notice.id())) {
-                cache.holdersOf(notice.id()).decliners.add(peer);
+        switch (message) {
+            case Item item -> onItem(context, peer, item);
+            case IDontWant notice -> {
+                if (!seen.contains(notice.id()) || validating.containsKey(notice.id())) {
+                    cache.holdersOf(notice.id()).decliners.add(peer);
+                }
             }
-        } else if (message instanceof IHave offer) {
-            onIHave(context, peer, offer);
-        } else if (message instanceof IWant request) {
-            onIWant(context, peer, request);
-        } else if (message instanceof Graft || (message instanceof KeepAlive alive && alive.isInMesh())) {
-            mesh.onGraft(context, peer);
-        } else if (message instanceof Prune prune) {
-            mesh.onPrune(context, peer, prune);
-        } else if (message instanceof Mark mark) {
-            context.send(peer.id, new WindowUpdate(mark.bytes()));
-        } else if (message instanceof WindowUpdate update) {
-            peer.confirm(update.bytes());
+            case IHave offer -> onIHave(context, peer, offer);
+            case IWant request -> onIWant(context, peer, request);
+            case Graft _ -> mesh.onGraft(context, peer);
+            case KeepAlive alive when alive.isInMesh() -> mesh.onGraft(context, peer);
+            case Prune prune -> mesh.onPrune(context, peer, prune);
+            case Mark mark -> context.send(peer.id, new WindowUpdate(mark.bytes()));
+            case WindowUpdate update -> peer.confirm(update.bytes());
+            // these concern only the connection
+            case KeepAlive _, GossipsubMessage.Connect _, GossipsubMessage.Accept _, GossipsubMessage.Reset _ -> {}
         }
     }
 

@@ -9,15 +9,12 @@ final class RumorNarrator implements Narrator {
 
     @Override
     public Telling tell(int node, ProtocolEvent event) {
-        if (event instanceof RumorEvent.Injected injected) {
-            return Telling.step("originates rumor " + injected.rumor());
-        } else if (event instanceof RumorEvent.Delivered delivered) {
-            return Telling.step("delivers rumor " + delivered.rumor());
-        } else if (event instanceof RumorEvent.InterestLost lost) {
-            return Telling.step("stops spreading rumor " + lost.rumor());
-        } else if (event instanceof RumorEvent.TurnedAway) {
-            return Telling.step("rejects a contact at its connection limit");
-        }
-        return Telling.DETAIL;
+        return switch (event) {
+            case RumorEvent.Injected injected -> Telling.step("originates rumor " + injected.rumor());
+            case RumorEvent.Delivered delivered -> Telling.step("delivers rumor " + delivered.rumor());
+            case RumorEvent.InterestLost lost -> Telling.step("stops spreading rumor " + lost.rumor());
+            case RumorEvent.TurnedAway _ -> Telling.step("rejects a contact at its connection limit");
+            default -> Telling.DETAIL;
+        };
     }
 }

@@ -100,20 +100,31 @@ final class RumorNode implements Node {
 
     @Override
     public void receive(NodeContext context, int from, Message message) {
-        if (message instanceof Contact contact) {
-            advanceToMessageCycle(context, contact.cycle());
-            handleContact(context, from, contact);
-        } else if (message instanceof Reply reply) {
-            advanceToMessageCycle(context, reply.cycle());
-            handleReply(context, from, reply);
+        if (message instanceof RumorMessage own) {
+            onPeerMessage(context, from, own);
         } else if (message instanceof Publish publish) {
             publish(context, from, new Rumor(publish.item(), publish.bytes()));
-        } else if (message instanceof Connect connect) {
-            advanceToMessageCycle(context, connect.cycle());
-            handleConnect(context, from, connect);
-        } else if (message instanceof Connected connected) {
-            advanceToMessageCycle(context, connected.cycle());
-            handleConnected(context, from, connected);
+        }
+    }
+
+    private void onPeerMessage(NodeContext context, int from, RumorMessage message) {
+        switch (message) {
+            case Contact contact -> {
+                advanceToMessageCycle(context, contact.cycle());
+                handleContact(context, from, contact);
+            }
+            case Reply reply -> {
+                advanceToMessageCycle(context, reply.cycle());
+                handleReply(context, from, reply);
+            }
+            case Connect connect -> {
+                advanceToMessageCycle(context, connect.cycle());
+                handleConnect(context, from, connect);
+            }
+            case Connected connected -> {
+                advanceToMessageCycle(context, connected.cycle());
+                handleConnected(context, from, connected);
+            }
         }
     }
 

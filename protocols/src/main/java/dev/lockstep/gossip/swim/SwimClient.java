@@ -42,26 +42,31 @@ final class SwimClient implements Node {
 
     @Override
     public void receive(NodeContext context, int from, Message message) {
-        if (message instanceof Administer administer && administer.action() instanceof MembershipChange change) {
-            String problem = problem(change);
-            if (problem.isEmpty()) {
-                pending.set(administer.requestId());
-                context.send(change.node(), new Request(administer.requestId(), change));
-            } else {
-                context.emit(new Refused(administer.requestId(), problem));
+        switch (message) {
+            case Administer administer
+            when administer.action() instanceof MembershipChange change -> {
+                String problem = problem(change);
+                if (problem.isEmpty()) {
+                    pending.set(administer.requestId());
+                    context.send(change.node(), new Request(administer.requestId(), change));
+                } else {
+                    context.emit(new Refused(administer.requestId(), problem));
+                }
             }
-        } else if (message instanceof Finished finished && pending.get(finished.requestId())) {
-            pending.clear(finished.requestId());
-            context.emit(new Done(finished.requestId()));
-        } else if (message instanceof SwimMessage.NotMember rejection) {
-            publisher.onRejected(context, from, rejection.item());
-        } else if (message instanceof Invoke invoke && !userEvents.enabled()) {
-            context.emit(new Failed(invoke.operationId(), "a membership has no data to operate on"));
-        } else if (message instanceof Invoke invoke && invoke.operation().sizeBytes() > userEvents.maxBytes()) {
-            context.emit(new Failed(
-                    invoke.operationId(), "a user event must not exceed " + userEvents.maxBytes() + " bytes"));
-        } else {
-            publisher.receive(context, from, message);
+            case Finished finished
+            when pending.get(finished.requestId()) -> {
+                pending.clear(finished.requestId());
+                context.emit(new Done(finished.requestId()));
+            }
+            case SwimMessage.NotMember rejection -> publisher.onRejected(context, from, rejection.item());
+            case Invoke invoke
+            when !userEvents.enabled() ->
+                context.emit(new Failed(invoke.operationId(), "a membership has no data to operate on"));
+            case Invoke invoke
+            when invoke.operation().sizeBytes() > userEvents.maxBytes() ->
+                context.emit(new Failed(
+                        invoke.operationId(), "a user event must not exceed " + userEvents.maxBytes() + " bytes"));
+            default -> publisher.receive(context, from, message);
         }
     }
 

@@ -38,16 +38,21 @@ public final class Forger {
 
     /** Returns a copy with the given fields. A pre-prepare retains its batch, and a checkpoint ignores the view. */
     OrderingMessage with(OrderingMessage original, long view, long sequence, long digest) {
-        if (original instanceof PrePrepare message) {
-            return prePrepare(message, view, sequence, digest, message.batch());
-        } else if (original instanceof Prepare message) {
-            long content = Prepare.signedContent(view, sequence, digest, message.replica());
-            return new Prepare(
-                    view, sequence, digest, message.replica(), reauthenticate(message.authenticator(), content));
-        } else if (original instanceof Commit message) {
-            long content = Commit.signedContent(view, sequence, digest, message.replica());
-            return new Commit(
-                    view, sequence, digest, message.replica(), reauthenticate(message.authenticator(), content));
+        switch (original) {
+            case PrePrepare message -> {
+                return prePrepare(message, view, sequence, digest, message.batch());
+            }
+            case Prepare message -> {
+                long content = Prepare.signedContent(view, sequence, digest, message.replica());
+                return new Prepare(
+                        view, sequence, digest, message.replica(), reauthenticate(message.authenticator(), content));
+            }
+            case Commit message -> {
+                long content = Commit.signedContent(view, sequence, digest, message.replica());
+                return new Commit(
+                        view, sequence, digest, message.replica(), reauthenticate(message.authenticator(), content));
+            }
+            case Checkpoint _ -> {}
         }
         Checkpoint message = (Checkpoint) original;
         long content = Checkpoint.signedContent(sequence, digest, message.replica());

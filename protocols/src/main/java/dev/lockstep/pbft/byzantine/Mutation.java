@@ -50,16 +50,13 @@ public final class Mutation {
     }
 
     private Message of(Message original) {
-        if (original instanceof OrderingMessage message) {
-            return of(message);
-        } else if (original instanceof ViewMessage message) {
-            return new ViewMutation(forger, bits).of(message);
-        } else if (original instanceof TransferMessage message) {
-            return of(message);
-        } else if (original instanceof Reply reply) {
-            return of(reply);
-        }
-        return original instanceof Request request ? of(request) : original;
+        return switch (original) {
+            case OrderingMessage message -> of(message);
+            case ViewMessage message -> new ViewMutation(forger, bits).of(message);
+            case TransferMessage message -> of(message);
+            case Reply reply -> of(reply);
+            default -> original instanceof Request request ? of(request) : original;
+        };
     }
 
     private OrderingMessage of(OrderingMessage message) {
@@ -92,42 +89,60 @@ public final class Mutation {
     }
 
     private TransferMessage of(TransferMessage original) {
-        if (original instanceof Status status) {
-            return new Status(
-                    status.view() + (field(3) == 0 ? step : 0),
-                    status.active() == (field(3) == 1),
-                    status.stableSequence() + (field(3) == 1 ? step << 4 : 0),
-                    status.settledSequence() + (field(3) == 2 ? step << 4 : 0),
-                    status.replica(),
-                    status.authenticator());
-        } else if (original instanceof Restarted restarted) {
-            return new Restarted((Status) of(restarted.status()));
-        } else if (original instanceof Nack nack) {
-            return new Nack(nack.view(), nack.sequence() + step, nack.missing(), nack.replica(), nack.authenticator());
-        } else if (original instanceof FetchBatch fetch) {
-            return new FetchBatch(
-                    fetch.sequence() + step, fetch.digest(), fetch.positions(), fetch.replica(), fetch.authenticator());
-        } else if (original instanceof BatchData data) {
-            Batch other = new Batch(edited(data.batch().entries()));
-            return new BatchData(data.sequence(), other, data.replica(), data.authenticator());
-        } else if (original instanceof CommittedBatch sent) {
-            Batch other = new Batch(edited(sent.batch().entries()));
-            return new CommittedBatch(sent.sequence(), other, sent.replica(), sent.authenticator());
+        switch (original) {
+            case Status status -> {
+                return new Status(
+                        status.view() + (field(3) == 0 ? step : 0),
+                        status.active() == (field(3) == 1),
+                        status.stableSequence() + (field(3) == 1 ? step << 4 : 0),
+                        status.settledSequence() + (field(3) == 2 ? step << 4 : 0),
+                        status.replica(),
+                        status.authenticator());
+            }
+            case Restarted restarted -> {
+                return new Restarted((Status) of(restarted.status()));
+            }
+            case Nack nack -> {
+                return new Nack(
+                        nack.view(), nack.sequence() + step, nack.missing(), nack.replica(), nack.authenticator());
+            }
+            case FetchBatch fetch -> {
+                return new FetchBatch(
+                        fetch.sequence() + step,
+                        fetch.digest(),
+                        fetch.positions(),
+                        fetch.replica(),
+                        fetch.authenticator());
+            }
+            case BatchData data -> {
+                Batch other = new Batch(edited(data.batch().entries()));
+                return new BatchData(data.sequence(), other, data.replica(), data.authenticator());
+            }
+            case CommittedBatch sent -> {
+                Batch other = new Batch(edited(sent.batch().entries()));
+                return new CommittedBatch(sent.sequence(), other, sent.replica(), sent.authenticator());
+            }
+            case StateMessage _ -> {}
         }
         return of((StateMessage) original);
     }
 
     private StateMessage of(StateMessage original) {
         long sequence = original.sequence() + (field(3) == 0 ? step : 0);
-        if (original instanceof Fetch fetch) {
-            long digest = fetch.digest() + (field(3) == 1 ? step : 0);
-            PartId part = field(3) == 2 ? fetch.part().child(1) : fetch.part();
-            return new Fetch(sequence, part, digest, fetch.replica(), fetch.authenticator());
-        } else if (original instanceof MetaData data) {
-            return new MetaData(sequence, data.part(), moved(data.digests()), data.replica(), data.authenticator());
-        } else if (original instanceof Data data) {
-            StatePart truncated = data.content().lacking(field(KeyValuePart.CHILDREN));
-            return new Data(sequence, truncated, data.replica(), data.authenticator());
+        switch (original) {
+            case Fetch fetch -> {
+                long digest = fetch.digest() + (field(3) == 1 ? step : 0);
+                PartId part = field(3) == 2 ? fetch.part().child(1) : fetch.part();
+                return new Fetch(sequence, part, digest, fetch.replica(), fetch.authenticator());
+            }
+            case MetaData data -> {
+                return new MetaData(sequence, data.part(), moved(data.digests()), data.replica(), data.authenticator());
+            }
+            case Data data -> {
+                StatePart truncated = data.content().lacking(field(KeyValuePart.CHILDREN));
+                return new Data(sequence, truncated, data.replica(), data.authenticator());
+            }
+            case Refusal _ -> {}
         }
         Refusal refusal = (Refusal) original;
         Refusal.Reason[] reasons = Refusal.Reason.values();

@@ -37,22 +37,24 @@ final class OrderingAttacks {
     /** Sends a view number that is slightly too high or too low. */
     static void wrongView(Outbox outbox, Forger forger, int to, Message original) {
         long offset = offset(outbox, original);
-        if (original instanceof OrderingMessage message) {
-            long view = Forger.view(message) + offset;
-            outbox.send(to, forger.with(message, view, message.sequence(), message.digest()));
-        } else if (original instanceof ViewChange message) {
-            outbox.send(
-                    to,
-                    forger.viewChange(
-                            message,
-                            message.view() + offset,
-                            message.checkpoints(),
-                            message.prepared(),
-                            message.prePrepared()));
-        } else if (original instanceof Reply reply) {
-            outbox.send(to, ClientAttacks.reply(reply, reply.view() + offset, reply.resultDigest(), reply.outcome()));
-        } else {
-            outbox.send(to, original);
+        switch (original) {
+            case OrderingMessage message -> {
+                long view = Forger.view(message) + offset;
+                outbox.send(to, forger.with(message, view, message.sequence(), message.digest()));
+            }
+            case ViewChange message ->
+                outbox.send(
+                        to,
+                        forger.viewChange(
+                                message,
+                                message.view() + offset,
+                                message.checkpoints(),
+                                message.prepared(),
+                                message.prePrepared()));
+            case Reply reply ->
+                outbox.send(
+                        to, ClientAttacks.reply(reply, reply.view() + offset, reply.resultDigest(), reply.outcome()));
+            default -> outbox.send(to, original);
         }
     }
 

@@ -48,13 +48,11 @@ final class ViewChangeFlood implements Attack {
     }
 
     private static long view(Message message) {
-        if (message instanceof OrderingMessage ordering) {
-            return Forger.view(ordering);
-        } else if (message instanceof ViewMessage viewMessage) {
-            return viewMessage.view();
-        } else if (message instanceof Status status) {
-            return status.view();
-        }
-        return message instanceof Reply reply ? reply.view() : 0;
+        return switch (message) {
+            case OrderingMessage ordering -> Forger.view(ordering);
+            case ViewMessage viewMessage -> viewMessage.view();
+            case Status status -> status.view();
+            default -> message instanceof Reply reply ? reply.view() : 0;
+        };
     }
 }

@@ -29,17 +29,22 @@ final class ViewMutation {
     }
 
     ViewMessage of(ViewMessage original) {
-        if (original instanceof ViewChange message) {
-            return of(message);
-        } else if (original instanceof ViewChangeAck ack) {
-            return of(ack);
-        } else if (original instanceof FetchViewChanges fetch) {
-            return new FetchViewChanges(
-                    fetch.view() + (field(2) == 0 ? step : 0),
-                    edited(fetch.viewChanges()),
-                    !fetch.whole(),
-                    fetch.replica(),
-                    fetch.authenticator());
+        switch (original) {
+            case ViewChange message -> {
+                return of(message);
+            }
+            case ViewChangeAck ack -> {
+                return of(ack);
+            }
+            case FetchViewChanges fetch -> {
+                return new FetchViewChanges(
+                        fetch.view() + (field(2) == 0 ? step : 0),
+                        edited(fetch.viewChanges()),
+                        !fetch.whole(),
+                        fetch.replica(),
+                        fetch.authenticator());
+            }
+            case NewView _ -> {}
         }
         NewView message = (NewView) original;
         return forger.newView(message, other(message));

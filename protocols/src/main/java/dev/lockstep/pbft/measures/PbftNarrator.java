@@ -20,63 +20,65 @@ public final class PbftNarrator implements Narrator {
 
     @Override
     public Telling tell(int node, ProtocolEvent event) {
-        if (event instanceof PbftEvent.ViewChangeStarted change) {
-            return Telling.turn("starts a view change to view " + change.view());
-        } else if (event instanceof PbftEvent.ViewEntered entered) {
-            return Telling.turn("enters view " + entered.view());
-        } else if (event instanceof PbftEvent.NewViewRefused refused) {
-            return Telling.turn("rejects the new-view message for view " + refused.view());
+        switch (event) {
+            case PbftEvent.ViewChangeStarted change -> {
+                return Telling.turn("starts a view change to view " + change.view());
+            }
+            case PbftEvent.ViewEntered entered -> {
+                return Telling.turn("enters view " + entered.view());
+            }
+            case PbftEvent.NewViewRefused refused -> {
+                return Telling.turn("rejects the new-view message for view " + refused.view());
+            }
+            default -> {}
         }
         Telling telling = ordering(node, event);
         return telling == null ? recovery(event) : telling;
     }
 
     private @Nullable Telling ordering(int node, ProtocolEvent event) {
-        if (event instanceof PbftEvent.Proposed proposed) {
-            return Telling.step("proposes batch " + proposed.sequence() + " in view " + proposed.view());
-        } else if (event instanceof PbftEvent.Accepted accepted) {
-            return Telling.step(
-                    "accepts " + remember(node, accepted.sequence(), accepted.batch()) + " in view " + accepted.view());
-        } else if (event instanceof PbftEvent.Prepared prepared) {
-            return Telling.step("has a prepare quorum for " + batch(prepared.sequence(), prepared.digest())
-                    + " in view " + prepared.view());
-        } else if (event instanceof PbftEvent.Committed committed) {
-            return Telling.step(
-                    "commits " + batch(committed.sequence(), committed.digest()) + " in view " + committed.view());
-        } else if (event instanceof PbftEvent.Executed executed) {
-            return Telling.step("executes " + remember(node, executed.sequence(), executed.batch()));
-        } else if (event instanceof PbftEvent.ExecutedTentatively executed) {
-            return Telling.step("tentatively executes " + batch(executed.sequence(), executed.digest()));
-        } else if (event instanceof PbftEvent.ReadAnswered) {
-            return Telling.step("serves a read-only request without ordering it");
-        } else if (event instanceof PbftEvent.TakenBack back) {
-            return Telling.step("rolls back batch " + back.sequence());
-        } else if (event instanceof PbftEvent.CheckpointTaken taken) {
-            return Telling.step("takes a checkpoint at batch " + taken.sequence());
-        } else if (event instanceof PbftEvent.CheckpointStable stable) {
-            return Telling.step(
-                    "has a stable checkpoint at batch " + stable.sequence() + ", and discards its log up to it");
-        } else if (event instanceof PbftEvent.StateTransferred state) {
-            return Telling.turn("completes a state transfer up to batch " + state.sequence());
-        }
-        return null;
+        return switch (event) {
+            case PbftEvent.Proposed proposed ->
+                Telling.step("proposes batch " + proposed.sequence() + " in view " + proposed.view());
+            case PbftEvent.Accepted accepted ->
+                Telling.step("accepts " + remember(node, accepted.sequence(), accepted.batch()) + " in view "
+                        + accepted.view());
+            case PbftEvent.Prepared prepared ->
+                Telling.step("has a prepare quorum for " + batch(prepared.sequence(), prepared.digest()) + " in view "
+                        + prepared.view());
+            case PbftEvent.Committed committed ->
+                Telling.step(
+                        "commits " + batch(committed.sequence(), committed.digest()) + " in view " + committed.view());
+            case PbftEvent.Executed executed ->
+                Telling.step("executes " + remember(node, executed.sequence(), executed.batch()));
+            case PbftEvent.ExecutedTentatively executed ->
+                Telling.step("tentatively executes " + batch(executed.sequence(), executed.digest()));
+            case PbftEvent.ReadAnswered _ -> Telling.step("serves a read-only request without ordering it");
+            case PbftEvent.TakenBack back -> Telling.step("rolls back batch " + back.sequence());
+            case PbftEvent.CheckpointTaken taken -> Telling.step("takes a checkpoint at batch " + taken.sequence());
+            case PbftEvent.CheckpointStable stable ->
+                Telling.step(
+                        "has a stable checkpoint at batch " + stable.sequence() + ", and discards its log up to it");
+            case PbftEvent.StateTransferred state ->
+                Telling.turn("completes a state transfer up to batch " + state.sequence());
+            default -> null;
+        };
     }
 
     private static Telling recovery(ProtocolEvent event) {
-        if (event instanceof PbftEvent.Recovered recovered && recovered.amnesiac()) {
-            return Telling.turn("has lost all its state");
-        } else if (event instanceof PbftEvent.RecoveryBegun begun) {
-            return Telling.turn("starts proactive recovery number " + begun.incarnation());
-        } else if (event instanceof PbftEvent.RecoveryEstimated estimated) {
-            return Telling.step("estimates that it has sent nothing beyond batch " + estimated.bound());
-        } else if (event instanceof PbftEvent.RecoveryPointKnown known) {
-            return Telling.step("learns that its recovery ends at batch " + known.point());
-        } else if (event instanceof PbftEvent.MemoryRefuted) {
-            return Telling.turn("finds its stored state corrupted and discards it");
-        } else if (event instanceof PbftEvent.RecoveryCompleted completed) {
-            return Telling.turn("has recovered, at batch " + completed.executed());
-        }
-        return Telling.DETAIL;
+        return switch (event) {
+            case PbftEvent.Recovered recovered when recovered.amnesiac() -> Telling.turn("has lost all its state");
+            case PbftEvent.RecoveryBegun begun ->
+                Telling.turn("starts proactive recovery number " + begun.incarnation());
+            case PbftEvent.RecoveryEstimated estimated ->
+                Telling.step("estimates that it has sent nothing beyond batch " + estimated.bound());
+            case PbftEvent.RecoveryPointKnown known ->
+                Telling.step("learns that its recovery ends at batch " + known.point());
+            case PbftEvent.MemoryRefuted _ -> Telling.turn("finds its stored state corrupted and discards it");
+            case PbftEvent.RecoveryCompleted completed ->
+                Telling.turn("has recovered, at batch " + completed.executed());
+            default -> Telling.DETAIL;
+        };
     }
 
     private String remember(int node, long sequence, Batch batch) {

@@ -63,22 +63,24 @@ final class AdministrativeRequests {
         if (pending == null) {
             return;
         }
-        if (reply instanceof ActionDone) {
-            end(context, pending, new AdministrationEvent.Done(reply.requestId()));
-        } else if (reply instanceof ActionRefused rejection) {
-            end(context, pending, new AdministrationEvent.Refused(reply.requestId(), rejection.reason()));
-        } else if (reply instanceof ActionUnderWay) {
-            pending.target = from;
-            pending.lastProgressNanos = context.monotonicNanos();
-            pending.isInProgress = true;
-            pending.deadlineNanos = pending.lastProgressNanos + pollNanos;
-            pending.trustsTarget = true;
-            pending.search.found();
-            if (!setup.options.requests().forwarding() && !failover.isUsable(failover.server())) {
-                failover.use(from);
+        switch (reply) {
+            case ActionDone _ -> end(context, pending, new AdministrationEvent.Done(reply.requestId()));
+            case ActionRefused rejection ->
+                end(context, pending, new AdministrationEvent.Refused(reply.requestId(), rejection.reason()));
+            case ActionUnderWay _ -> {
+                pending.target = from;
+                pending.lastProgressNanos = context.monotonicNanos();
+                pending.isInProgress = true;
+                pending.deadlineNanos = pending.lastProgressNanos + pollNanos;
+                pending.trustsTarget = true;
+                pending.search.found();
+                if (!setup.options.requests().forwarding() && !failover.isUsable(failover.server())) {
+                    failover.use(from);
+                }
             }
-        } else if (reply instanceof ActionElsewhere rejection && (from == pending.target || !pending.isInProgress)) {
-            onRedirect(context, pending, rejection);
+            case ActionElsewhere rejection
+            when (from == pending.target || !pending.isInProgress) -> onRedirect(context, pending, rejection);
+            case ActionElsewhere _ -> {}
         }
         setTimer(context);
     }

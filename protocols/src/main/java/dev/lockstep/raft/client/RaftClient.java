@@ -19,6 +19,7 @@ import dev.lockstep.raft.ClientMessage.ClientRequest;
 import dev.lockstep.raft.ClientMessage.NotLeader;
 import dev.lockstep.raft.ClientMessage.NotServing;
 import dev.lockstep.raft.ClientMessage.OtherSessionOpen;
+import dev.lockstep.raft.ClientMessage.Overloaded;
 import dev.lockstep.raft.ClientMessage.ReadAnswer;
 import dev.lockstep.raft.ClientMessage.ReadRefused;
 import dev.lockstep.raft.ClientMessage.ReadRequest;
@@ -129,49 +130,55 @@ public final class RaftClient implements Node {
 
     @Override
     public void receive(NodeContext context, int from, Message message) {
-        if (message instanceof Invoke invoke) {
-            onInvoke(context, invoke);
-        } else if (message instanceof Answer answer) {
-            commands.recordResponse(context, from);
-            onResponse(context, from, answer);
-        } else if (message instanceof ReadAnswer answer) {
-            onReadResponse(context, from, answer);
-        } else if (message instanceof Administer request) {
-            administration.begin(context, request, commands.target());
-        } else if (message instanceof ActionReply reply) {
-            administration.onReply(context, from, reply);
-        } else if (message instanceof ReadRefused rejection) {
-            reads.recordResponse(context, from);
-            reads.onRejected(context, from, rejection.term(), rejection.leaderHint());
-        } else if (message instanceof RequestAccepted accepted) {
-            onAccepted(context, from, accepted);
-        } else if (message instanceof RequestTimedOut timedOut) {
-            if (timedOut.scope() == (timedOut.read() ? readNonce : session)) {
-                (timedOut.read() ? reads : commands).onTimedOut(context, timedOut.number());
+        switch (message) {
+            case Invoke invoke -> onInvoke(context, invoke);
+            case Answer answer -> {
+                commands.recordResponse(context, from);
+                onResponse(context, from, answer);
             }
-        } else if (message instanceof NotServing rejection) {
-            if (rejection.scope() == (rejection.read() ? readNonce : session)) {
-                (rejection.read() ? reads : commands).onNotServing(context, from, rejection.number());
+            case ReadAnswer answer -> onReadResponse(context, from, answer);
+            case Administer request -> administration.begin(context, request, commands.target());
+            case ActionReply reply -> administration.onReply(context, from, reply);
+            case ReadRefused rejection -> {
+                reads.recordResponse(context, from);
+                reads.onRejected(context, from, rejection.term(), rejection.leaderHint());
             }
-        } else if (message instanceof ConnectionNotice notice) {
-            commands.onConnection(context, notice);
-            reads.onConnection(context, notice);
-        } else if (message instanceof ClientReply reply) {
-            onSessionReply(context, from, reply);
+            case RequestAccepted accepted -> onAccepted(context, from, accepted);
+            case RequestTimedOut timedOut -> {
+                if (timedOut.scope() == (timedOut.read() ? readNonce : session)) {
+                    (timedOut.read() ? reads : commands).onTimedOut(context, timedOut.number());
+                }
+            }
+            case NotServing rejection -> {
+                if (rejection.scope() == (rejection.read() ? readNonce : session)) {
+                    (rejection.read() ? reads : commands).onNotServing(context, from, rejection.number());
+                }
+            }
+            case ConnectionNotice notice -> {
+                commands.onConnection(context, notice);
+                reads.onConnection(context, notice);
+            }
+            case ClientReply reply -> onSessionReply(context, from, reply);
+            default -> {}
         }
         finishCallback(context);
     }
 
     private void onSessionReply(NodeContext context, int from, ClientReply reply) {
         commands.recordResponse(context, from);
-        if (reply instanceof NotLeader rejection) {
-            commands.onRejected(context, from, rejection.term(), rejection.leaderHint());
-        } else if (reply instanceof SessionOpened opened) {
-            onSessionOpened(context, from, opened);
-        } else if (reply instanceof OtherSessionOpen other) {
-            onOtherSessionOpen(context, from, other);
-        } else if (reply instanceof SessionExpired expired) {
-            onSessionExpired(context, expired);
+        switch (reply) {
+            case NotLeader rejection -> commands.onRejected(context, from, rejection.term(), rejection.leaderHint());
+            case SessionOpened opened -> onSessionOpened(context, from, opened);
+            case OtherSessionOpen other -> onOtherSessionOpen(context, from, other);
+            case SessionExpired expired -> onSessionExpired(context, expired);
+            case Overloaded _ -> {} // the request is retried after its timeout
+            case Answer _,
+                    ReadAnswer _,
+                    ReadRefused _,
+                    RequestAccepted _,
+                    RequestTimedOut _,
+                    NotServing _,
+                    ActionReply _ -> throw new IllegalStateException(reply + " does not concern the session");
         }
     }
 

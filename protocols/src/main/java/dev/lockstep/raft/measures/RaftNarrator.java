@@ -23,26 +23,35 @@ public final class RaftNarrator implements Narrator {
 
     @Override
     public Telling tell(int node, ProtocolEvent event) {
-        if (event instanceof RaftEvent.LeaderElected elected) {
-            return Telling.turn("becomes leader of term " + elected.term());
-        } else if (event instanceof RaftEvent.RoleChanged changed) {
-            return role(changed);
-        } else if (event instanceof RaftEvent.VoteGranted vote) {
-            return Telling.step("votes for " + (vote.candidate() == node ? "itself" : "node " + vote.candidate())
-                    + " in term " + vote.term());
-        } else if (event instanceof RaftEvent.TransferStarted transfer) {
-            return Telling.turn("starts a leadership transfer to node " + transfer.to());
-        } else if (event instanceof RaftEvent.TransferGivenUp transfer) {
-            return Telling.step("aborts the leadership transfer to node " + transfer.to());
-        } else if (event instanceof RaftEvent.Recovered recovered) {
-            long last = recovered.snapshotIndex() + recovered.entries().size();
-            return Telling.step(
-                    recovered.term() == 0 && last == 0
-                            ? "starts with an empty disk"
-                            : "restores term " + recovered.term() + " and a log up to entry " + last
-                                    + " from its disk");
-        } else if (event instanceof QuiescenceEvent change) {
-            return quiescence(node, change);
+        switch (event) {
+            case RaftEvent.LeaderElected elected -> {
+                return Telling.turn("becomes leader of term " + elected.term());
+            }
+            case RaftEvent.RoleChanged changed -> {
+                return role(changed);
+            }
+            case RaftEvent.VoteGranted vote -> {
+                return Telling.step("votes for " + (vote.candidate() == node ? "itself" : "node " + vote.candidate())
+                        + " in term " + vote.term());
+            }
+            case RaftEvent.TransferStarted transfer -> {
+                return Telling.turn("starts a leadership transfer to node " + transfer.to());
+            }
+            case RaftEvent.TransferGivenUp transfer -> {
+                return Telling.step("aborts the leadership transfer to node " + transfer.to());
+            }
+            case RaftEvent.Recovered recovered -> {
+                long last = recovered.snapshotIndex() + recovered.entries().size();
+                return Telling.step(
+                        recovered.term() == 0 && last == 0
+                                ? "starts with an empty disk"
+                                : "restores term " + recovered.term() + " and a log up to entry " + last
+                                        + " from its disk");
+            }
+            case QuiescenceEvent change -> {
+                return quiescence(node, change);
+            }
+            default -> {}
         }
         Telling telling = log(event);
         return telling == null ? membership(event) : telling;
@@ -69,27 +78,27 @@ public final class RaftNarrator implements Narrator {
     }
 
     private static Telling quiescence(int node, QuiescenceEvent event) {
-        if (event instanceof QuiescenceEvent.Quiesced quiesced) {
-            return Telling.turn(
-                    quiesced.leader() == node
-                            ? "quiesces, and stops its heartbeats"
-                            : "quiesces under leader " + quiesced.leader() + ", and stops its election timer");
-        } else if (event instanceof QuiescenceEvent.Woke woke) {
-            return Telling.turn("wakes on "
-                    + switch (woke.cause()) {
-                        case REQUEST -> "a request";
-                        case PEER -> "a message from another server";
-                        case DETECTOR -> "a notice of the failure detector";
-                    });
-        } else if (event instanceof QuiescenceEvent.PeerStatusHandled handled) {
-            return Telling.step("learns from the failure detector that node " + handled.peer()
-                    + switch (handled.status()) {
-                        case UNREACHABLE -> " is unreachable";
-                        case REACHABLE -> " is reachable again";
-                        case RESTARTED -> " has restarted";
-                    });
-        }
-        return Telling.DETAIL;
+        return switch (event) {
+            case QuiescenceEvent.Quiesced quiesced ->
+                Telling.turn(
+                        quiesced.leader() == node
+                                ? "quiesces, and stops its heartbeats"
+                                : "quiesces under leader " + quiesced.leader() + ", and stops its election timer");
+            case QuiescenceEvent.Woke woke ->
+                Telling.turn("wakes on "
+                        + switch (woke.cause()) {
+                            case REQUEST -> "a request";
+                            case PEER -> "a message from another server";
+                            case DETECTOR -> "a notice of the failure detector";
+                        });
+            case QuiescenceEvent.PeerStatusHandled handled ->
+                Telling.step("learns from the failure detector that node " + handled.peer()
+                        + switch (handled.status()) {
+                            case UNREACHABLE -> " is unreachable";
+                            case REACHABLE -> " is reachable again";
+                            case RESTARTED -> " has restarted";
+                        });
+        };
     }
 
     private static Telling role(RaftEvent.RoleChanged changed) {
@@ -111,43 +120,43 @@ public final class RaftNarrator implements Narrator {
     }
 
     private static @Nullable Telling log(ProtocolEvent event) {
-        if (event instanceof RaftEvent.EntriesAppended appended) {
-            return Telling.step("appends " + entries(appended.firstIndex(), appended.entries()));
-        } else if (event instanceof RaftEvent.LogTruncated truncated) {
-            return Telling.turn(
-                    "truncates its log from entry " + truncated.fromIndex() + ", which conflicts with the leader's");
-        } else if (event instanceof RaftEvent.LogStored stored) {
-            return Telling.step("persists its log up to entry " + stored.index());
-        } else if (event instanceof RaftEvent.CommitAdvanced advanced) {
-            return Telling.step((advanced.leader() ? "counts a majority for" : "learns that") + " entry "
-                    + advanced.commitIndex() + " of term " + advanced.entryTerm()
-                    + (advanced.leader() ? ", and commits it" : " is committed"));
-        } else if (event instanceof RaftEvent.EntriesApplied applied) {
-            return Telling.step("applies " + entries(applied.firstIndex(), applied.entries()));
-        } else if (event instanceof RaftEvent.SnapshotTaken taken) {
-            return Telling.step("takes a snapshot up to entry " + taken.lastIndex());
-        } else if (event instanceof RaftEvent.LogCompacted compacted) {
-            return Telling.step("discards its log up to entry " + compacted.toIndex());
-        } else if (event instanceof RaftEvent.SnapshotInstalled installed) {
-            return Telling.turn("installs the leader's snapshot up to entry " + installed.lastIndex());
-        }
-        return null;
+        return switch (event) {
+            case RaftEvent.EntriesAppended appended ->
+                Telling.step("appends " + entries(appended.firstIndex(), appended.entries()));
+            case RaftEvent.LogTruncated truncated ->
+                Telling.turn("truncates its log from entry " + truncated.fromIndex()
+                        + ", which conflicts with the leader's");
+            case RaftEvent.LogStored stored -> Telling.step("persists its log up to entry " + stored.index());
+            case RaftEvent.CommitAdvanced advanced ->
+                Telling.step((advanced.leader() ? "counts a majority for" : "learns that") + " entry "
+                        + advanced.commitIndex() + " of term " + advanced.entryTerm()
+                        + (advanced.leader() ? ", and commits it" : " is committed"));
+            case RaftEvent.EntriesApplied applied ->
+                Telling.step("applies " + entries(applied.firstIndex(), applied.entries()));
+            case RaftEvent.SnapshotTaken taken -> Telling.step("takes a snapshot up to entry " + taken.lastIndex());
+            case RaftEvent.LogCompacted compacted ->
+                Telling.step("discards its log up to entry " + compacted.toIndex());
+            case RaftEvent.SnapshotInstalled installed ->
+                Telling.turn("installs the leader's snapshot up to entry " + installed.lastIndex());
+            default -> null;
+        };
     }
 
     private static Telling membership(ProtocolEvent event) {
-        if (event instanceof RaftEvent.ConfigurationUsed used && used.index() > 0) {
-            return Telling.step("uses configuration " + used.configuration() + " from entry " + used.index());
-        } else if (event instanceof RaftEvent.ConfigurationCommitted committed && committed.index() > 0) {
-            return Telling.turn("commits configuration " + committed.configuration());
-        } else if (event instanceof RaftEvent.CatchUpRoundDone done) {
-            return Telling.step("completes catch-up round " + done.round() + " of node " + done.server());
-        } else if (event instanceof RaftEvent.SessionStarted started) {
-            return Telling.step("opens session " + started.session());
-        } else if (event instanceof RaftEvent.ReadAnswered read) {
-            return Telling.step(
-                    "receives the result of read " + read.operationId() + " from the state at entry " + read.index());
-        }
-        return Telling.DETAIL;
+        return switch (event) {
+            case RaftEvent.ConfigurationUsed used
+            when used.index() > 0 ->
+                Telling.step("uses configuration " + used.configuration() + " from entry " + used.index());
+            case RaftEvent.ConfigurationCommitted committed
+            when committed.index() > 0 -> Telling.turn("commits configuration " + committed.configuration());
+            case RaftEvent.CatchUpRoundDone done ->
+                Telling.step("completes catch-up round " + done.round() + " of node " + done.server());
+            case RaftEvent.SessionStarted started -> Telling.step("opens session " + started.session());
+            case RaftEvent.ReadAnswered read ->
+                Telling.step("receives the result of read " + read.operationId() + " from the state at entry "
+                        + read.index());
+            default -> Telling.DETAIL;
+        };
     }
 
     private static String entries(long first, LogSlice entries) {

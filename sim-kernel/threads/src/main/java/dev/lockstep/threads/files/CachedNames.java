@@ -103,16 +103,16 @@ final class CachedNames {
     }
 
     private static String targetOf(FileChange change) {
-        if (change instanceof CreateFile file) {
-            return file.path();
-        } else if (change instanceof CreateDirectory directory) {
-            return directory.path();
-        } else if (change instanceof CreateSymbolicLink link) {
-            return link.path();
-        } else if (change instanceof LinkFile link) {
-            return link.path();
-        }
-        return change instanceof RenameFile rename ? rename.to() : ((DeleteFile) change).path();
+        return switch (change) {
+            case CreateFile file -> file.path();
+            case CreateDirectory directory -> directory.path();
+            case CreateSymbolicLink link -> link.path();
+            case LinkFile link -> link.path();
+            case RenameFile rename -> rename.to();
+            case DeleteFile delete -> delete.path();
+            case InodeChange _, FileCheckpoint _ ->
+                throw new IllegalStateException(change + " does not change one name");
+        };
     }
 
     private static FileChange withoutData(FileChange change) {

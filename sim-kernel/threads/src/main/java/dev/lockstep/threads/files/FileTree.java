@@ -62,25 +62,26 @@ final class FileTree {
     }
 
     void apply(FileChange change) {
-        if (change instanceof InodeChange update) {
-            update(update);
-        } else if (change instanceof CreateFile file) {
-            create(file.path(), new Inode(file.inode(), false, file.mode(), file.millis()));
-        } else if (change instanceof CreateDirectory directory) {
-            create(directory.path(), new Inode(directory.inode(), true, directory.mode(), directory.millis()));
-        } else if (change instanceof CreateSymbolicLink link) {
-            create(link.path(), new Inode(link.inode(), false, 0777, link.millis(), new Content(null), link.target()));
-        } else if (change instanceof LinkFile link) {
-            link(link.path(), inodes.get(link.inode()), link.millis());
-        } else if (change instanceof RenameFile rename) {
-            if (link(rename.to(), find(rename.from()), rename.millis())) {
-                unlink(rename.from(), rename.millis());
+        switch (change) {
+            case InodeChange update -> update(update);
+            case CreateFile file -> create(file.path(), new Inode(file.inode(), false, file.mode(), file.millis()));
+            case CreateDirectory directory ->
+                create(directory.path(), new Inode(directory.inode(), true, directory.mode(), directory.millis()));
+            case CreateSymbolicLink link ->
+                create(
+                        link.path(),
+                        new Inode(link.inode(), false, 0777, link.millis(), new Content(null), link.target()));
+            case LinkFile link -> link(link.path(), inodes.get(link.inode()), link.millis());
+            case RenameFile rename -> {
+                if (link(rename.to(), find(rename.from()), rename.millis())) {
+                    unlink(rename.from(), rename.millis());
+                }
             }
-        } else if (change instanceof DeleteFile delete) {
-            unlink(delete.path(), delete.millis());
-        } else {
-            clear();
-            ((FileCheckpoint) change).changes().forEach(this::apply);
+            case DeleteFile delete -> unlink(delete.path(), delete.millis());
+            case FileCheckpoint fileCheckpoint -> {
+                clear();
+                fileCheckpoint.changes().forEach(this::apply);
+            }
         }
     }
 

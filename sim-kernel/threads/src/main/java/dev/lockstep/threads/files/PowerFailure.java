@@ -206,21 +206,18 @@ final class PowerFailure {
     }
 
     private static String describe(FileChange change) {
-        if (change instanceof CreateFile file) {
-            return "the new file " + file.path();
-        } else if (change instanceof CreateDirectory directory) {
-            return "the new directory " + directory.path();
-        } else if (change instanceof CreateSymbolicLink link) {
-            return "the symbolic link " + link.path();
-        } else if (change instanceof LinkFile link) {
-            return "the link " + link.path();
-        } else if (change instanceof RenameFile rename) {
-            return "the rename of " + rename.from() + " to " + rename.to();
-        } else if (change instanceof DeleteFile delete) {
-            return "the deletion of " + delete.path();
-        } else if (change instanceof ResizeFile resize) {
-            return "the resizing of " + resize.path() + " to " + resize.size() + " bytes, and any later writes to it";
-        }
-        return "the new attributes of " + ((SetFileAttributes) change).path();
+        return switch (change) {
+            case CreateFile file -> "the new file " + file.path();
+            case CreateDirectory directory -> "the new directory " + directory.path();
+            case CreateSymbolicLink link -> "the symbolic link " + link.path();
+            case LinkFile link -> "the link " + link.path();
+            case RenameFile rename -> "the rename of " + rename.from() + " to " + rename.to();
+            case DeleteFile delete -> "the deletion of " + delete.path();
+            case ResizeFile resize ->
+                "the resizing of " + resize.path() + " to " + resize.size() + " bytes, and any later writes to it";
+            case SetFileAttributes attributes -> "the new attributes of " + attributes.path();
+            case WriteFile _, FileChange.FileCheckpoint _ ->
+                throw new IllegalStateException(change + " is not a change of metadata");
+        };
     }
 }

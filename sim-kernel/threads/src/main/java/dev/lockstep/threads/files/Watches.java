@@ -34,19 +34,17 @@ final class Watches {
 
     /** Reports a change of directory entries that has been applied to the tree. */
     void changed(FileChange change, FileTree tree) {
-        if (change instanceof CreateFile file) {
-            signal(StandardWatchEventKinds.ENTRY_CREATE, file.path(), tree);
-        } else if (change instanceof CreateDirectory directory) {
-            signal(StandardWatchEventKinds.ENTRY_CREATE, directory.path(), tree);
-        } else if (change instanceof CreateSymbolicLink link) {
-            signal(StandardWatchEventKinds.ENTRY_CREATE, link.path(), tree);
-        } else if (change instanceof LinkFile link) {
-            signal(StandardWatchEventKinds.ENTRY_CREATE, link.path(), tree);
-        } else if (change instanceof RenameFile rename) {
-            signal(StandardWatchEventKinds.ENTRY_DELETE, rename.from(), tree);
-            signal(StandardWatchEventKinds.ENTRY_CREATE, rename.to(), tree);
-        } else if (change instanceof DeleteFile delete) {
-            signal(StandardWatchEventKinds.ENTRY_DELETE, delete.path(), tree);
+        switch (change) {
+            case CreateFile file -> signal(StandardWatchEventKinds.ENTRY_CREATE, file.path(), tree);
+            case CreateDirectory directory -> signal(StandardWatchEventKinds.ENTRY_CREATE, directory.path(), tree);
+            case CreateSymbolicLink link -> signal(StandardWatchEventKinds.ENTRY_CREATE, link.path(), tree);
+            case LinkFile link -> signal(StandardWatchEventKinds.ENTRY_CREATE, link.path(), tree);
+            case RenameFile rename -> {
+                signal(StandardWatchEventKinds.ENTRY_DELETE, rename.from(), tree);
+                signal(StandardWatchEventKinds.ENTRY_CREATE, rename.to(), tree);
+            }
+            case DeleteFile delete -> signal(StandardWatchEventKinds.ENTRY_DELETE, delete.path(), tree);
+            case FileChange.InodeChange _, FileChange.FileCheckpoint _ -> {}
         }
         keys().stream()
                 .filter(key -> key.directory.links == 0 && !key.directory.isSystem())
