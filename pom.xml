@@ -164,7 +164,7 @@
     <jspecify.version>1.0.1</jspecify.version>
     <jsvg.version>2.2.0</jsvg.version>
     <junit.version>6.1.3</junit.version>
-    <kafka.version>3.9.1</kafka.version>
+    <kafka.version>4.4.0</kafka.version>
     <kryo.version>5.7.1</kryo.version>
     <lincheck.version>3.7</lincheck.version>
     <netty.version>4.2.22.Final</netty.version>

@@ -5,7 +5,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.Random;
 import java.util.function.Supplier;
 
 /**
@@ -33,11 +32,10 @@ final class KafkaRaft {
     KafkaRaft(WriteLoad load, long seed) {
         this.load = load;
         this.seed = seed;
-        Random random = new Random(seed);
-        cluster = Reflected.create(TEST + "$Cluster", WriteLoad.VOTERS, 0, random);
+        cluster = Reflected.create(TEST + "$Cluster", WriteLoad.VOTERS, 0, seed);
         scheduler = load.variant() == Variant.UNCHECKED
                 ? Reflected.create(
-                        TEST + "$EventScheduler", random, cluster.get("time").target())
+                        TEST + "$EventScheduler", cluster.get("random").target(), cluster.get("time").target())
                 : test.call("schedulerWithDefaultInvariants", cluster.target());
     }
 
