@@ -60,7 +60,7 @@ class QueryOracleTest {
     private static final Metric SUCCESSES =
             Signal.of(Request.class).where(Request::succeeded).sum("ownSuccesses");
     private static final Metric INVOCATIONS =
-            Signal.of(ClientEvent.Invoked.class).sum("ownInvocations");
+            Signal.of(ClientEvent.Invoked.class).sum("wholeRun.invocations");
     private static final List<Metric> BUILT_IN = List.of(
             THROUGHPUT, FAILED, SUCCESS_RATIO, LATENCY_P50, LATENCY_P99, LATENCY_MEAN, LATENCY_MAX, MESSAGES, BYTES);
     private static final List<Metric> ADDITIVE = List.of(THROUGHPUT, OFFERED, MESSAGES, BYTES, SUCCESSES, INVOCATIONS);
@@ -76,7 +76,7 @@ class QueryOracleTest {
             LATENCY_MAX, MILLIS.statistic("ownMax", DoubleSummaryStatistics::getMax),
             SUCCESS_RATIO, Signal.of(Request.class).share("ownSucceeded", Request::succeeded),
             OFFERED, Signal.of(Request.class).rate("ownOffered"),
-            MESSAGES, Signal.of(Sent.class).sum("ownMessages"));
+            MESSAGES, Signal.of(Sent.class).sum("wholeRun.ownMessages"));
     private static final Metric INVOCATION_RATE =
             Signal.of(ClientEvent.Invoked.class).rate("ownInvocationRate");
 
@@ -154,6 +154,37 @@ class QueryOracleTest {
                     new DataTable(tables.get(0)).column(INVOCATION_RATE),
                     new DataTable(tables.get(0)).column(OFFERED),
                     yaml);
+        }
+    }
+
+    @Tag("ci")
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void aKeptRunGivesTheSameTablesAsASimulation(long seed) {
+        String yaml = generated(new SplittableRandom(seed));
+        Scenario scenario = ScenarioTree.parse(yaml).bind();
+        Signal<Sent> bytes = Signal.of(Sent.class, Sent::bytes);
+        List<Metric> metrics = Stream.of(
+                        BUILT_IN, RESTATED.values(), List.of(bytes.rate("rate"), bytes.percentile("p80", 80)))
+                .flatMap(Collection::stream)
+                .sorted(Comparator.comparing(Metric::name))
+                .toList();
+        List<RecordedRuns> simulated = Stream.of(
+                        Split.NONE.byKind(), Split.NONE.every(ofMillis(700)).byNode())
+                .map(split -> new RecordedRuns(split, metrics))
+                .toList();
+        record(Runner.prepare(scenario, seed), simulated);
+        Query query = Query.of(scenario, seed);
+        query.table(THROUGHPUT);
+
+        List<Query> reusing = List.of(query.byKind(), query.every(ofMillis(700)).byNode());
+        for (int i = 0; i < reusing.size(); i++) {
+            DataTable table = reusing.get(i).table(metrics.toArray(Metric[]::new));
+            for (Metric metric : metrics) {
+                assertThat(table.column(metric))
+                        .as("%s of%n%s", metric, yaml)
+                        .containsExactly(new DataTable(simulated.get(i)).column(metric));
+            }
         }
     }
 

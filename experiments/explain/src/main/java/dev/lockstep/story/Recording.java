@@ -13,6 +13,7 @@ import dev.lockstep.hosting.ApplicationEvent;
 import dev.lockstep.hosting.AssertionEvent;
 import dev.lockstep.measure.LinearizableClients;
 import dev.lockstep.node.Internal;
+import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Telling;
 import dev.lockstep.scenario.Capabilities;
@@ -33,7 +34,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -76,6 +79,7 @@ public final class Recording {
     private final Digests digests = Digests.of(() -> Iterables.concat(
             Lists.transform(graph().dispatches(), Dispatch::content),
             Lists.transform(graph().observed(), ObservedEvent::payload)));
+    private final Supplier<Set<Long>> reads = Suppliers.memoize(this::findReads);
     private final EventFormatter formatter;
     private @Nullable DataFlow dataFlow;
     private int diagramLogLines = DIAGRAM_LOG_LINES;
@@ -93,7 +97,11 @@ public final class Recording {
         this.progress = progress;
         this.cluster = run.scenario().cluster();
         this.groups = GroupIds.of(run.scenario().groups(), cluster);
-        this.formatter = new EventFormatter(run.scenario(), digests, recorder.deviations());
+        this.formatter = new EventFormatter(
+                run.scenario(),
+                digests,
+                recorder.deviations(),
+                id -> reads.get().contains(id));
     }
 
     /**
@@ -419,6 +427,18 @@ public final class Recording {
 
     private Optional<Stall> findStall() {
         return Stall.of(violation, scenario(), recorder.waits());
+    }
+
+    /** Returns the ids of the retained operations that are reads. */
+    private Set<Long> findReads() {
+        Set<Long> ids = new TreeSet<>();
+        for (ObservedEvent observed : Iterables.concat(recorder.notables().inOrder(), recorder.observedEvents())) {
+            if (observed.payload() instanceof ClientEvent.Invoked invoked
+                    && invoked.operation().isReadOnly()) {
+                ids.add(invoked.operationId());
+            }
+        }
+        return ids;
     }
 
     /** Returns the conflicting operations, if the violation is one of linearizability. */

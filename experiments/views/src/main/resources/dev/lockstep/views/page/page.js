@@ -37,10 +37,10 @@ function csvRows(chart) {
   const axes = [chart.x.title || "x", chart.y.title || "y"];
   const on = (axis, value) => (axis.scale === "CATEGORIES" ? axis.categories[value] : value);
   if (!chart.series) {
-    const ifMarked = (cell) => (chart.lowerBounds.length > 0 ? [cell] : []);
-    const isBound = boundTest(chart);
-    const cells = chart.values.flatMap((row, y) => row.map((value, x) => [on(chart.x, x), on(chart.y, y), value, ...ifMarked(isBound(x, y))]));
-    return [[...axes, chart.measure, ...ifMarked("lowerBound")], ...cells];
+    const marks = [["lowerBound", chart.lowerBounds], ["unreliable", chart.unreliable]].filter(([, marked]) => marked.length > 0);
+    const tests = marks.map(([, marked]) => markTest(marked));
+    const cells = chart.values.flatMap((row, y) => row.map((value, x) => [on(chart.x, x), on(chart.y, y), value, ...tests.map((test) => test(x, y))]));
+    return [[...axes, chart.measure, ...marks.map(([name]) => name)], ...cells];
   }
   const ifMarkedX = (cells) => (chart.series.some(hasMarksOnX) ? cells : []);
   const ifBoxes = (cells) => (chart.series.some((series) => series.form === "BOXES") ? cells : []);
@@ -76,11 +76,22 @@ function addSaveButtons(place, chart, instance) {
   place.parentElement.querySelector("details").before(buttons);
 }
 
+/** Keeps the labels of a numeric x axis apart. ECharts hides only those that overlap, and counts padding only with a background. */
+function withSpacedLabels(drawing, width) {
+  if (width < NARROW_SCREEN && drawing.xAxis.type !== "category") {
+    Object.assign(drawing.xAxis.axisLabel, { padding: [0, CHAR_WIDTH / 2], backgroundColor: "transparent" });
+    if (drawing.xAxis.type === "value") {
+      drawing.xAxis.splitNumber = 3;
+    }
+  }
+  return drawing;
+}
+
 function draw(place) {
   const chart = charts[Number(place.dataset.chart)];
   place.style.height = height(chart, place.clientWidth);
   const instance = echarts.init(place, null, { renderer: "svg" });
-  const show = () => instance.setOption(option(chart, place.clientWidth, colors()), true);
+  const show = () => instance.setOption(withSpacedLabels(option(chart, place.clientWidth, colors()), place.clientWidth), true);
   show();
   const note = boundNotes(chart).concat(chart.series ? axisNotes(chart) : []).join(" ");
   if (note) {
