@@ -132,15 +132,20 @@ final class HistoryLines {
     /** Returns the Jepsen {@code :value} of a line: a string, a pair of strings, or null. */
     static @Nullable Object value(Entry<Operation, Outcome> entry, boolean ended) {
         Operation operation = entry.operation();
-        if (operation instanceof Put put) {
-            return put.value().text();
-        } else if (operation instanceof Append append) {
-            return append.value().text();
-        } else if (operation instanceof CompareAndSet compareAndSet) {
-            List<@Nullable Object> pair = new ArrayList<>();
-            pair.add(text(compareAndSet.expected()));
-            pair.add(compareAndSet.update().text());
-            return pair;
+        switch (operation) {
+            case Put put -> {
+                return put.value().text();
+            }
+            case Append append -> {
+                return append.value().text();
+            }
+            case CompareAndSet compareAndSet -> {
+                List<@Nullable Object> pair = new ArrayList<>();
+                pair.add(text(compareAndSet.expected()));
+                pair.add(compareAndSet.update().text());
+                return pair;
+            }
+            default -> {}
         }
         return ended ? found(entry) : null;
     }

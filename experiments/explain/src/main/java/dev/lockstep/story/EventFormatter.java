@@ -174,16 +174,24 @@ final class EventFormatter {
     }
 
     private static Telling lifecycle(NodeLifecycle event) {
-        if (event instanceof NodeLifecycle.Started started) {
-            return started.restart() ? Telling.turn("restarts") : Telling.DETAIL;
-        } else if (event instanceof NodeLifecycle.Failed failed) {
-            return Telling.turn("fails: " + failed.detail());
-        } else if (event instanceof NodeLifecycle.Exited exited) {
-            return Telling.turn(exited.detail());
-        } else if (event instanceof NodeLifecycle.SyncedDataLost lost) {
-            return Telling.turn("loses " + lost.text());
-        } else if (event instanceof NodeLifecycle.Crashed crashed && crashed.fate() == DiskFate.KEEP) {
-            return Telling.step("is down");
+        switch (event) {
+            case NodeLifecycle.Started started -> {
+                return started.restart() ? Telling.turn("restarts") : Telling.DETAIL;
+            }
+            case NodeLifecycle.Failed failed -> {
+                return Telling.turn("fails: " + failed.detail());
+            }
+            case NodeLifecycle.Exited exited -> {
+                return Telling.turn(exited.detail());
+            }
+            case NodeLifecycle.SyncedDataLost lost -> {
+                return Telling.turn("loses " + lost.text());
+            }
+            case NodeLifecycle.Crashed crashed
+            when crashed.fate() == DiskFate.KEEP -> {
+                return Telling.step("is down");
+            }
+            default -> {}
         }
         // the other lifecycle events are described by their fault events
         return Telling.DETAIL;
@@ -191,13 +199,18 @@ final class EventFormatter {
 
     private Description fault(FaultEvent event) {
         Fault fault = event.fault();
-        if (event instanceof FaultEvent.Began) {
-            Weight weight = FaultType.of(fault).injectsFaults() ? Weight.DETAIL : Weight.TURN;
-            return new Description(weight, FaultType.handler(fault).began(fault, cluster), false);
-        } else if (event instanceof FaultEvent.Fired fired) {
-            return new Description(Weight.TURN, "a trigger fires: " + fired.cause(cluster::nameOf), false);
-        } else if (event instanceof FaultEvent.Skipped) {
-            return new Description(Weight.DETAIL, "", false);
+        switch (event) {
+            case FaultEvent.Began _ -> {
+                Weight weight = FaultType.of(fault).injectsFaults() ? Weight.DETAIL : Weight.TURN;
+                return new Description(weight, FaultType.handler(fault).began(fault, cluster), false);
+            }
+            case FaultEvent.Fired fired -> {
+                return new Description(Weight.TURN, "a trigger fires: " + fired.cause(cluster::nameOf), false);
+            }
+            case FaultEvent.Skipped _ -> {
+                return new Description(Weight.DETAIL, "", false);
+            }
+            case FaultEvent.Ended _ -> {}
         }
         boolean affectsNetwork = switch (FaultType.of(fault).scope()) {
             case LINKS, MESSAGES -> true;
@@ -211,16 +224,12 @@ final class EventFormatter {
 
     private String client(ClientEvent event) {
         String operation = "operation " + event.operationId();
-        if (event instanceof ClientEvent.Invoked invoked) {
-            return "invokes " + operation + ", " + shortened(invoked.operation());
-        } else if (event instanceof ClientEvent.Succeeded succeeded) {
-            return "learns that " + operation + " " + outcome(succeeded);
-        } else if (event instanceof ClientEvent.Failed failed) {
-            return "learns that " + operation + " failed: " + failed.reason();
-        } else if (event instanceof ClientEvent.Abandoned abandoned) {
-            return "abandons " + operation + ": " + abandoned.reason();
-        }
-        throw new IllegalStateException("no description for " + event);
+        return switch (event) {
+            case ClientEvent.Invoked invoked -> "invokes " + operation + ", " + shortened(invoked.operation());
+            case ClientEvent.Succeeded succeeded -> "learns that " + operation + " " + outcome(succeeded);
+            case ClientEvent.Failed failed -> "learns that " + operation + " failed: " + failed.reason();
+            case ClientEvent.Abandoned abandoned -> "abandons " + operation + ": " + abandoned.reason();
+        };
     }
 
     /** A write and a read of a missing key have the same outcome. */

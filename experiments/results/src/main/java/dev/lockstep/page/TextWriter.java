@@ -25,21 +25,19 @@ public final class TextWriter {
     /** Renders a block as lines of text. */
     public static List<String> lines(Block block) {
         String text = "";
-        if (block instanceof Prose prose) {
-            text = prose.text();
-        } else if (block instanceof Banner verdict) {
-            text = verdict.text();
-        } else if (block instanceof Preformatted preformatted) {
-            text = preformatted.text();
-        } else if (block instanceof Folded folded) {
-            text = String.join("\n", folded.paragraphs());
-        } else if (block instanceof Facts facts) {
-            int width = facts.items().stream()
-                    .mapToInt(fact -> facts.alignsAll() ? fact.label().length() + 2 : 0)
-                    .reduce(LABEL_WIDTH, Math::max);
-            text = facts.items().stream().map(fact -> aligned(fact, width)).collect(Collectors.joining("\n"));
-        } else if (block instanceof Table table) {
-            text = write(table, Map.of());
+        switch (block) {
+            case Prose prose -> text = prose.text();
+            case Banner verdict -> text = verdict.text();
+            case Preformatted preformatted -> text = preformatted.text();
+            case Folded folded -> text = String.join("\n", folded.paragraphs());
+            case Facts facts -> {
+                int width = facts.items().stream()
+                        .mapToInt(fact -> facts.alignsAll() ? fact.label().length() + 2 : 0)
+                        .reduce(LABEL_WIDTH, Math::max);
+                text = facts.items().stream().map(fact -> aligned(fact, width)).collect(Collectors.joining("\n"));
+            }
+            case Table table -> text = write(table, Map.of());
+            case Headlines _, Chart _, HeatMap _, Multiples _ -> {}
         }
         return text.lines().toList();
     }

@@ -28,29 +28,40 @@ record ServiceMoments(double mean, double square) {
 
     /** Computes the moments of a distribution in closed form. */
     static ServiceMoments of(DurationDistribution service) {
-        if (service instanceof Constant constant) {
-            return of(nanos(constant.value()), 1);
-        } else if (service instanceof Uniform uniform) {
-            return between(nanos(uniform.min()), nanos(uniform.max()));
-        } else if (service instanceof Exponential exponential) {
-            return of(nanos(exponential.mean()), 2);
-        } else if (service instanceof ShiftedLogNormal shifted) {
-            double min = nanos(shifted.min());
-            ServiceMoments rest = of(shifted.aboveMin());
-            return new ServiceMoments(min + rest.mean, min * min + 2 * min * rest.mean + rest.square);
-        } else if (service instanceof LogNormal logNormal) {
-            double deviation = Math.log(nanos(logNormal.p90()) / nanos(logNormal.median())) / NORMAL_P90;
-            double variance = deviation * deviation;
-            return of(nanos(logNormal.median()) * Math.exp(variance / 2), Math.exp(variance));
-        } else if (service instanceof Gamma gamma) {
-            return of(nanos(gamma.scale()) * gamma.shape(), 1 + 1 / gamma.shape());
-        } else if (service instanceof Weibull weibull) {
-            double first = gammaFunction(1 + 1 / weibull.shape());
-            return of(nanos(weibull.scale()) * first, gammaFunction(1 + 2 / weibull.shape()) / first / first);
-        } else if (service instanceof Pareto pareto) {
-            return pareto(nanos(pareto.scale()), pareto.shape());
-        } else if (service instanceof DurationDistribution.Normal normal) {
-            return aboveZero(nanos(normal.mean()), nanos(normal.standardDeviation()));
+        switch (service) {
+            case Constant constant -> {
+                return of(nanos(constant.value()), 1);
+            }
+            case Uniform uniform -> {
+                return between(nanos(uniform.min()), nanos(uniform.max()));
+            }
+            case Exponential exponential -> {
+                return of(nanos(exponential.mean()), 2);
+            }
+            case ShiftedLogNormal shifted -> {
+                double min = nanos(shifted.min());
+                ServiceMoments rest = of(shifted.aboveMin());
+                return new ServiceMoments(min + rest.mean, min * min + 2 * min * rest.mean + rest.square);
+            }
+            case LogNormal logNormal -> {
+                double deviation = Math.log(nanos(logNormal.p90()) / nanos(logNormal.median())) / NORMAL_P90;
+                double variance = deviation * deviation;
+                return of(nanos(logNormal.median()) * Math.exp(variance / 2), Math.exp(variance));
+            }
+            case Gamma gamma -> {
+                return of(nanos(gamma.scale()) * gamma.shape(), 1 + 1 / gamma.shape());
+            }
+            case Weibull weibull -> {
+                double first = gammaFunction(1 + 1 / weibull.shape());
+                return of(nanos(weibull.scale()) * first, gammaFunction(1 + 2 / weibull.shape()) / first / first);
+            }
+            case Pareto pareto -> {
+                return pareto(nanos(pareto.scale()), pareto.shape());
+            }
+            case DurationDistribution.Normal normal -> {
+                return aboveZero(nanos(normal.mean()), nanos(normal.standardDeviation()));
+            }
+            case Empirical _, Quantiles _, Mixture _ -> {}
         }
         return ofParts(service);
     }
@@ -59,23 +70,26 @@ record ServiceMoments(double mean, double square) {
         double mean = 0;
         double square = 0;
         double weights = 0;
-        if (service instanceof Mixture mixture) {
-            for (Mixture.Part part : mixture.parts()) {
-                ServiceMoments moments = of(part.of());
-                mean += part.weight() * moments.mean;
-                square += part.weight() * moments.square;
-                weights += part.weight();
+        switch (service) {
+            case Mixture mixture -> {
+                for (Mixture.Part part : mixture.parts()) {
+                    ServiceMoments moments = of(part.of());
+                    mean += part.weight() * moments.mean;
+                    square += part.weight() * moments.square;
+                    weights += part.weight();
+                }
             }
-        } else if (service instanceof Empirical empirical) {
-            for (Duration sample : empirical.samples()) {
-                mean += nanos(sample);
-                square += nanos(sample) * nanos(sample);
-                weights++;
+            case Empirical empirical -> {
+                for (Duration sample : empirical.samples()) {
+                    mean += nanos(sample);
+                    square += nanos(sample) * nanos(sample);
+                    weights++;
+                }
             }
-        } else if (service instanceof Quantiles quantiles) {
-            return piecewise(quantiles.points());
-        } else {
-            throw new IllegalStateException("no moments of " + service);
+            case Quantiles quantiles -> {
+                return piecewise(quantiles.points());
+            }
+            default -> throw new IllegalStateException("no moments of " + service);
         }
         return new ServiceMoments(mean / weights, square / weights);
     }

@@ -46,19 +46,20 @@ final class ControllerValidation {
             throw new IllegalArgumentException(field + ".every=" + DurationText.format(config.every())
                     + " must be shorter than the run, duration=" + DurationText.format(scenario.duration()));
         }
-        if (config instanceof LeaderBalancing) {
-            checkBalancing(scenario, deployment);
-        } else if (config instanceof Tuning tuning) {
-            checkTuning(tuning, scenario, deployment);
-        } else if (config instanceof AdaptiveLoad
-                && (scenario.clients() == 0 || !WorkloadDriver.hasRate(scenario.workload()))) {
-            throw new IllegalArgumentException("adaptiveLoad requires clients and an openLoop workload");
-        } else if (config instanceof Custom custom) {
-            try {
-                custom.type().validate(custom.settings());
-            } catch (IllegalArgumentException e) {
-                throw new IllegalArgumentException("custom." + e.getMessage(), e);
+        switch (config) {
+            case LeaderBalancing _ -> checkBalancing(scenario, deployment);
+            case Tuning tuning -> checkTuning(tuning, scenario, deployment);
+            case AdaptiveLoad _
+            when (scenario.clients() == 0 || !WorkloadDriver.hasRate(scenario.workload())) ->
+                throw new IllegalArgumentException("adaptiveLoad requires clients and an openLoop workload");
+            case Custom custom -> {
+                try {
+                    custom.type().validate(custom.settings());
+                } catch (IllegalArgumentException e) {
+                    throw new IllegalArgumentException("custom." + e.getMessage(), e);
+                }
             }
+            case AdaptiveLoad _, Recorded _ -> {}
         }
     }
 

@@ -60,19 +60,17 @@ public final class OperationKinds {
     /** Returns the kinds that a workload may invoke. */
     public static Set<OperationKind> usedBy(Workload workload) {
         Set<OperationKind> kinds = EnumSet.noneOf(OperationKind.class);
-        if (workload instanceof OpenLoop open && !open.equals(IDLE)) {
-            kinds.addAll(usedBy(open.operations()));
-        } else if (workload instanceof ClosedLoop closed) {
-            kinds.addAll(usedBy(closed.operations()));
-        } else if (workload instanceof Phases phases) {
-            phases.phases().forEach(phase -> kinds.addAll(usedBy(phase)));
-        } else if (workload instanceof Trace trace) {
-            trace.rows().forEach(row -> kinds.addAll(usedBy(row, trace.operations())));
-        } else if (workload instanceof Script script) {
-            script.operations().forEach(operation -> kinds.add(operation.kind()));
-        } else if (workload instanceof Renewals renewals) {
-            kinds.add(OperationKind.PUT);
-            kinds.addAll(usedBy(Objects.requireNonNullElse(renewals.load(), IDLE)));
+        switch (workload) {
+            case OpenLoop open when !open.equals(IDLE) -> kinds.addAll(usedBy(open.operations()));
+            case ClosedLoop closed -> kinds.addAll(usedBy(closed.operations()));
+            case Phases phases -> phases.phases().forEach(phase -> kinds.addAll(usedBy(phase)));
+            case Trace trace -> trace.rows().forEach(row -> kinds.addAll(usedBy(row, trace.operations())));
+            case Script script -> script.operations().forEach(operation -> kinds.add(operation.kind()));
+            case Renewals renewals -> {
+                kinds.add(OperationKind.PUT);
+                kinds.addAll(usedBy(Objects.requireNonNullElse(renewals.load(), IDLE)));
+            }
+            case OpenLoop _ -> {}
         }
         return kinds;
     }

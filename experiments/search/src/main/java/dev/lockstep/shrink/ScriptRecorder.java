@@ -113,12 +113,17 @@ final class ScriptRecorder implements Observer {
 
     private static ScriptedOperation scripted(Duration at, int client, KeyValueOperation operation) {
         String key = operation.key();
-        if (operation instanceof KeyValueOperation.Put put) {
-            return write(at, client, OperationKind.PUT, key, put.value(), null);
-        } else if (operation instanceof KeyValueOperation.Append append) {
-            return write(at, client, OperationKind.APPEND, key, append.value(), null);
-        } else if (operation instanceof KeyValueOperation.CompareAndSet swap) {
-            return write(at, client, OperationKind.COMPARE_AND_SET, key, swap.update(), swap.expected());
+        switch (operation) {
+            case KeyValueOperation.Put put -> {
+                return write(at, client, OperationKind.PUT, key, put.value(), null);
+            }
+            case KeyValueOperation.Append append -> {
+                return write(at, client, OperationKind.APPEND, key, append.value(), null);
+            }
+            case KeyValueOperation.CompareAndSet swap -> {
+                return write(at, client, OperationKind.COMPARE_AND_SET, key, swap.update(), swap.expected());
+            }
+            case KeyValueOperation.Get _, KeyValueOperation.Delete _ -> {}
         }
         OperationKind kind = operation.isReadOnly() ? OperationKind.GET : OperationKind.DELETE;
         return new ScriptedOperation(at, client, kind, key, null, null, null);

@@ -35,13 +35,15 @@ final class ObservedFaults {
             return;
         }
         Duration window = fault.window();
-        if (event instanceof FaultEvent.Began && window == null) {
-            open.put(event.index(), fault);
-        } else if (event instanceof FaultEvent.Began && window != null) {
-            bounded.add(new Bounded(fault, timeNanos + window.toNanos()));
-        } else if (event instanceof FaultEvent.Ended) {
-            open.remove(event.index());
-            bounded.add(new Bounded(fault, timeNanos));
+        switch (event) {
+            case FaultEvent.Began _ when window == null -> open.put(event.index(), fault);
+            case FaultEvent.Began _
+            when window != null -> bounded.add(new Bounded(fault, timeNanos + window.toNanos()));
+            case FaultEvent.Ended _ -> {
+                open.remove(event.index());
+                bounded.add(new Bounded(fault, timeNanos));
+            }
+            case FaultEvent.Began _, FaultEvent.Fired _, FaultEvent.Skipped _ -> {}
         }
     }
 

@@ -9,6 +9,8 @@ import dev.lockstep.workload.OperationMix;
 import dev.lockstep.workload.Phases;
 import dev.lockstep.workload.Rate;
 import dev.lockstep.workload.Renewals;
+import dev.lockstep.workload.Script;
+import dev.lockstep.workload.Trace;
 import dev.lockstep.workload.Workload;
 import dev.lockstep.workload.Workloads;
 import java.util.ArrayList;
@@ -66,7 +68,7 @@ public final class OmittedLoad {
                 Stream.ofNullable(renewals.load()).flatMap(load -> in(load, path + ".renewals.load"));
             case ClosedLoop closed when Workloads.isUnset(closed.operations()) -> kindsOf(path + "." + CLOSED_LOOP);
             case OpenLoop open when Workloads.isUnset(open.operations()) -> kindsOf(path + "." + OPEN_LOOP);
-            default -> Stream.empty();
+            case OpenLoop _, ClosedLoop _, Trace _, Script _ -> Stream.empty();
         };
     }
 
@@ -99,16 +101,18 @@ public final class OmittedLoad {
     private record Completion(UnsetFields unset, DefaultRate rate, OperationMix mix) {
 
         Workload of(Workload workload, String path) {
-            if (workload instanceof Phases all) {
-                return new Phases(IntStream.range(0, all.phases().size())
-                        .mapToObj(i -> of(all.phases().get(i), path + ".phases." + i))
-                        .toList());
-            } else if (workload instanceof Renewals renewals && renewals.load() != null) {
-                return renewals.withLoad(of(renewals.load(), path + ".renewals.load"));
-            } else if (workload instanceof ClosedLoop closed) {
-                return closed.withOperations(operations(closed.operations(), path + "." + CLOSED_LOOP));
-            }
-            return workload instanceof OpenLoop open ? openLoop(open, path + "." + OPEN_LOOP) : workload;
+            return switch (workload) {
+                case Phases all ->
+                    new Phases(IntStream.range(0, all.phases().size())
+                            .mapToObj(i -> of(all.phases().get(i), path + ".phases." + i))
+                            .toList());
+                case Renewals renewals
+                when renewals.load() != null -> renewals.withLoad(of(renewals.load(), path + ".renewals.load"));
+                case ClosedLoop closed ->
+                    closed.withOperations(operations(closed.operations(), path + "." + CLOSED_LOOP));
+                case OpenLoop open -> openLoop(open, path + "." + OPEN_LOOP);
+                case Trace _, Script _, Renewals _ -> workload;
+            };
         }
 
         private OpenLoop openLoop(OpenLoop open, String path) {

@@ -107,19 +107,22 @@ final class FailureDetector implements Observer {
     }
 
     private void onLifecycle(int replica, NodeLifecycle change) {
-        if (change instanceof NodeLifecycle.Crashed) {
-            down.set(replica);
-            paused.clear(replica);
-            for (Watch watch = watchesOf[replica]; watch != null; watch = watch.next) {
-                watch.isActive = false;
+        switch (change) {
+            case NodeLifecycle.Crashed _ -> {
+                down.set(replica);
+                paused.clear(replica);
+                for (Watch watch = watchesOf[replica]; watch != null; watch = watch.next) {
+                    watch.isActive = false;
+                }
             }
-        } else if (change instanceof NodeLifecycle.Started started) {
-            restarts[replica] += started.restart() ? 1 : 0;
-            down.clear(replica);
-        } else if (change instanceof NodeLifecycle.Paused || change instanceof NodeLifecycle.Resumed) {
-            paused.set(replica, change instanceof NodeLifecycle.Paused);
-        } else if (change instanceof NodeLifecycle.Stalled) {
-            stalled.set(replica);
+            case NodeLifecycle.Started started -> {
+                restarts[replica] += started.restart() ? 1 : 0;
+                down.clear(replica);
+            }
+            case NodeLifecycle.Paused _, NodeLifecycle.Resumed _ ->
+                paused.set(replica, change instanceof NodeLifecycle.Paused);
+            case NodeLifecycle.Stalled _ -> stalled.set(replica);
+            default -> {}
         }
         machineOf(replica).changes++;
     }

@@ -98,15 +98,16 @@ record FaultAdapter(
     }
 
     private Stream<Fault> moved(Fault fault, NodeTarget node, Duration lasts) {
-        if (fault instanceof LinkFault.Partition cut) {
-            return Stream.of(new LinkFault.Partition(
-                    fault.at(), lasts, partition(node, fault.at(), lasts).groups(), cut.transport()));
-        } else if (fault instanceof LinkFault.RoundPartitions) {
-            return FaultType.handler(fault).restrict(fault, listed -> allowed.mayTarget(listed, List.of())).stream();
-        } else if (fault instanceof NodeFault || fault instanceof LinkFault.Isolate) {
-            return isClient(node) ? Stream.empty() : Stream.of((Fault) RecordCopy.with((Record) fault, "node", node));
-        }
-        return Stream.of((Fault) RecordCopy.with((Record) fault, "from", List.of(node)));
+        return switch (fault) {
+            case LinkFault.Partition cut ->
+                Stream.of(new LinkFault.Partition(
+                        fault.at(), lasts, partition(node, fault.at(), lasts).groups(), cut.transport()));
+            case LinkFault.RoundPartitions _ ->
+                FaultType.handler(fault).restrict(fault, listed -> allowed.mayTarget(listed, List.of())).stream();
+            case NodeFault _, LinkFault.Isolate _ ->
+                isClient(node) ? Stream.empty() : Stream.of((Fault) RecordCopy.with((Record) fault, "node", node));
+            default -> Stream.of((Fault) RecordCopy.with((Record) fault, "from", List.of(node)));
+        };
     }
 
     /** Not every protocol survives the faults of a client's process, so only its links are cut. */

@@ -142,25 +142,35 @@ public final class RenewalTimes {
 
     /** Returns the distribution of the time that contains a random instant, whose density is proportional to {@code t * f(t)}. */
     private static LongToDoubleFunction lengthBiased(Distribution part) {
-        if (part instanceof Pareto pareto) {
-            return new Pareto(pareto.scale(), pareto.shape() - 1)::sample;
-        } else if (part instanceof LogNormal log) {
-            return new LogNormal(log.logMean() + log.logDeviation() * log.logDeviation(), log.logDeviation())::sample;
-        } else if (part instanceof Exponential) {
-            return new Gamma(part.mean(), 2)::sample;
-        } else if (part instanceof Gamma gamma) {
-            return new Gamma(gamma.scale(), gamma.shape() + 1)::sample;
-        } else if (part instanceof Weibull weibull) {
-            Gamma power = new Gamma(1, 1 + 1 / weibull.shape());
-            return bits -> weibull.scale() * StrictMath.pow(power.sample(bits), 1 / weibull.shape());
-        } else if (part instanceof Shifted shifted) {
-            // (c + x) f(x) is a mixture of f and of its length-biased form
-            LongToDoubleFunction biased = lengthBiased(shifted.distribution());
-            return bits -> Draws.happens(Mix.mix(bits, 1), shifted.offset() / shifted.mean())
-                    ? shifted.sample(bits)
-                    : shifted.offset() + biased.applyAsDouble(bits);
-        } else if (part instanceof Constant) {
-            return part::sample;
+        switch (part) {
+            case Pareto pareto -> {
+                return new Pareto(pareto.scale(), pareto.shape() - 1)::sample;
+            }
+            case LogNormal log -> {
+                return new LogNormal(log.logMean() + log.logDeviation() * log.logDeviation(), log.logDeviation())
+                        ::sample;
+            }
+            case Exponential _ -> {
+                return new Gamma(part.mean(), 2)::sample;
+            }
+            case Gamma gamma -> {
+                return new Gamma(gamma.scale(), gamma.shape() + 1)::sample;
+            }
+            case Weibull weibull -> {
+                Gamma power = new Gamma(1, 1 + 1 / weibull.shape());
+                return bits -> weibull.scale() * StrictMath.pow(power.sample(bits), 1 / weibull.shape());
+            }
+            case Shifted shifted -> {
+                // (c + x) f(x) is a mixture of f and of its length-biased form
+                LongToDoubleFunction biased = lengthBiased(shifted.distribution());
+                return bits -> Draws.happens(Mix.mix(bits, 1), shifted.offset() / shifted.mean())
+                        ? shifted.sample(bits)
+                        : shifted.offset() + biased.applyAsDouble(bits);
+            }
+            case Constant _ -> {
+                return part::sample;
+            }
+            default -> {}
         }
         throw new IllegalStateException("no length-biased form of " + part);
     }

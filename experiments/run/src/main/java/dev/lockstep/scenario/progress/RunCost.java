@@ -12,6 +12,9 @@ import dev.lockstep.workload.OpenLoop;
 import dev.lockstep.workload.OperationMix;
 import dev.lockstep.workload.Phases;
 import dev.lockstep.workload.Rate;
+import dev.lockstep.workload.Renewals;
+import dev.lockstep.workload.Script;
+import dev.lockstep.workload.Trace;
 import dev.lockstep.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -136,19 +139,26 @@ public final class RunCost {
     }
 
     private static double rate(Scenario scenario, Workload workload) {
-        if (workload instanceof OpenLoop open) {
-            return open.rate().pieces().stream()
-                    .mapToDouble(piece -> (piece.from() + piece.to()) / 2)
-                    .average()
-                    .orElse(0);
-        } else if (workload instanceof ClosedLoop closed) {
-            double thinkSeconds = closed.thinkTime().nanos().mean() / 1e9;
-            return (double) scenario.clients() * closed.outstanding() / (CLOSED_LOOP_LATENCY_SECONDS + thinkSeconds);
-        } else if (workload instanceof Phases phases) {
-            return phases.phases().stream()
-                    .mapToDouble(phase -> rate(scenario, phase))
-                    .average()
-                    .orElse(0);
+        switch (workload) {
+            case OpenLoop open -> {
+                return open.rate().pieces().stream()
+                        .mapToDouble(piece -> (piece.from() + piece.to()) / 2)
+                        .average()
+                        .orElse(0);
+            }
+            case ClosedLoop closed -> {
+                double thinkSeconds = closed.thinkTime().nanos().mean() / 1e9;
+                return (double) scenario.clients()
+                        * closed.outstanding()
+                        / (CLOSED_LOOP_LATENCY_SECONDS + thinkSeconds);
+            }
+            case Phases phases -> {
+                return phases.phases().stream()
+                        .mapToDouble(phase -> rate(scenario, phase))
+                        .average()
+                        .orElse(0);
+            }
+            case Trace _, Script _, Renewals _ -> {}
         }
         return defaultRate(scenario);
     }

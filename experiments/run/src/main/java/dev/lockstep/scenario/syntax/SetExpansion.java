@@ -168,20 +168,25 @@ public final class SetExpansion {
                 cluster,
                 Mix.mix(key(FaultType.of(fault)), at.toNanos()),
                 fault instanceof LinkFault.Partition);
-        if (fault instanceof NodeFault) {
-            return onEachNode(entry, selection);
-        } else if (fault instanceof Trigger trigger) {
-            List<NodeTarget> watched =
-                    flat(selection.select(List.of(trigger.nodes())).get(0));
-            Trigger injecting = trigger.injecting(flat(expandAll(FaultSyntax.INJECT, trigger.inject(), at)));
-            return List.of(List.of(RecordCopy.with(injecting, FaultSyntax.NODES, watched)));
-        } else if (fault instanceof LinkFault.Isolate isolate) {
-            List<NodeTarget> nodes =
-                    flat(selection.select(List.of(isolate.targets())).get(0));
-            return List.of(List.of(
-                    nodes.size() == 1
-                            ? onNode(isolate, nodes.get(0))
-                            : FaultExpansion.isolateTogether(isolate, nodes, cluster, false)));
+        switch (fault) {
+            case NodeFault _ -> {
+                return onEachNode(entry, selection);
+            }
+            case Trigger trigger -> {
+                List<NodeTarget> watched =
+                        flat(selection.select(List.of(trigger.nodes())).get(0));
+                Trigger injecting = trigger.injecting(flat(expandAll(FaultSyntax.INJECT, trigger.inject(), at)));
+                return List.of(List.of(RecordCopy.with(injecting, FaultSyntax.NODES, watched)));
+            }
+            case LinkFault.Isolate isolate -> {
+                List<NodeTarget> nodes =
+                        flat(selection.select(List.of(isolate.targets())).get(0));
+                return List.of(List.of(
+                        nodes.size() == 1
+                                ? onNode(isolate, nodes.get(0))
+                                : FaultExpansion.isolateTogether(isolate, nodes, cluster, false)));
+            }
+            default -> {}
         }
         return List.of(List.of(withLists(fault, selection.select(TargetLists.of(fault)))));
     }

@@ -35,17 +35,15 @@ final class ExploredControllers {
         Duration every = config.every().compareTo(healAt) < 0
                 ? config.every()
                 : Duration.ofMillis(Math.max(1, healAt.toMillis() / WINDOWS));
-        if (config instanceof Tuning tuning) {
-            return tuning.withEvery(every);
-        } else if (config instanceof LeaderBalancing balancing) {
-            return new LeaderBalancing(every, balancing.by(), balancing.tolerance(), balancing.maxTransfers());
-        } else if (config instanceof AdaptiveLoad load) {
-            return new AdaptiveLoad(
-                    every, load.successRatio(), load.step(), Math.min(load.maxFactor(), MAX_LOAD_FACTOR));
-        } else if (config instanceof Custom custom) {
-            return new Custom(every, custom.type(), custom.settings());
-        }
-        return config;
+        return switch (config) {
+            case Tuning tuning -> tuning.withEvery(every);
+            case LeaderBalancing balancing ->
+                new LeaderBalancing(every, balancing.by(), balancing.tolerance(), balancing.maxTransfers());
+            case AdaptiveLoad load ->
+                new AdaptiveLoad(every, load.successRatio(), load.step(), Math.min(load.maxFactor(), MAX_LOAD_FACTOR));
+            case Custom custom -> new Custom(every, custom.type(), custom.settings());
+            case Recorded _ -> config;
+        };
     }
 
     /** Returns whether a controller may scale the load, which is an error without an open loop. */

@@ -32,7 +32,9 @@ import dev.lockstep.scenario.liveness.HealingTimes;
 import dev.lockstep.workload.ClosedLoop;
 import dev.lockstep.workload.OpenLoop;
 import dev.lockstep.workload.Phases;
+import dev.lockstep.workload.Renewals;
 import dev.lockstep.workload.Script;
+import dev.lockstep.workload.Trace;
 import dev.lockstep.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -256,20 +258,25 @@ final class PlanMutator {
 
     /** Postpones the start and stop times of a generated load that lie after the phase. */
     private Workload withLaterEnd(Workload load, Duration later) {
-        if (load instanceof Phases phases) {
-            return new Phases(phases.phases().stream()
-                    .map(part -> withLaterEnd(part, later))
-                    .toList());
-        } else if (load instanceof OpenLoop || load instanceof ClosedLoop) {
-            Duration stop = load.stop();
-            Record longer = RecordCopy.with((Record) load, "stop", stop == null ? null : postponed(stop, later));
-            Duration start = postponed(load.start(), later);
-            // an automatic start stays automatic unless it moves
-            return (Workload) (start.equals(load.start()) ? longer : RecordCopy.with(longer, "start", start));
-        } else if (load instanceof Script script) {
-            return new Script(script.operations().stream()
-                    .map(operation -> RecordCopy.with(operation, "at", postponed(operation.at(), later)))
-                    .toList());
+        switch (load) {
+            case Phases phases -> {
+                return new Phases(phases.phases().stream()
+                        .map(part -> withLaterEnd(part, later))
+                        .toList());
+            }
+            case OpenLoop _, ClosedLoop _ -> {
+                Duration stop = load.stop();
+                Record longer = RecordCopy.with((Record) load, "stop", stop == null ? null : postponed(stop, later));
+                Duration start = postponed(load.start(), later);
+                // an automatic start stays automatic unless it moves
+                return (Workload) (start.equals(load.start()) ? longer : RecordCopy.with(longer, "start", start));
+            }
+            case Script script -> {
+                return new Script(script.operations().stream()
+                        .map(operation -> RecordCopy.with(operation, "at", postponed(operation.at(), later)))
+                        .toList());
+            }
+            case Trace _, Renewals _ -> {}
         }
         return load;
     }

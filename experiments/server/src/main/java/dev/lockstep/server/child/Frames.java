@@ -61,14 +61,14 @@ public final class Frames {
 
     public static Frame of(long id, KeyValueOperation operation) {
         String key = operation.key();
-        if (operation instanceof KeyValueOperation.Put put) {
-            return Frame.of(Kind.INVOKE, id, "put", key, text(put.value()));
-        } else if (operation instanceof KeyValueOperation.Append append) {
-            return Frame.of(Kind.INVOKE, id, "append", key, text(append.value()));
-        } else if (operation instanceof KeyValueOperation.CompareAndSet swap) {
-            return Frame.of(Kind.INVOKE, id, "swap", key, text(swap.expected()), text(swap.update()));
-        }
-        return Frame.of(Kind.INVOKE, id, operation.isReadOnly() ? "get" : "delete", key);
+        return switch (operation) {
+            case KeyValueOperation.Put put -> Frame.of(Kind.INVOKE, id, "put", key, text(put.value()));
+            case KeyValueOperation.Append append -> Frame.of(Kind.INVOKE, id, "append", key, text(append.value()));
+            case KeyValueOperation.CompareAndSet swap ->
+                Frame.of(Kind.INVOKE, id, "swap", key, text(swap.expected()), text(swap.update()));
+            case KeyValueOperation.Get _, KeyValueOperation.Delete _ ->
+                Frame.of(Kind.INVOKE, id, operation.isReadOnly() ? "get" : "delete", key);
+        };
     }
 
     static Frame of(ProtocolEvent event) {

@@ -45,18 +45,19 @@ final class ChildNode implements Node {
 
     @Override
     public void receive(NodeContext context, int from, Message message) {
-        if (message instanceof Invoke invoke && invoke.operation() instanceof KeyValueOperation operation) {
-            child.send(Frames.of(invoke.operationId(), operation));
-        } else if (message instanceof Invoke invoke && invoke.operation() instanceof ExternalSystem.DirectRead read) {
-            child.send(Frames.of(invoke.operationId(), read));
-        } else if (message instanceof Invoke invoke) {
-            context.emit(new ClientEvent.Failed(invoke.operationId(), "not a key-value operation"));
-        } else if (message instanceof ExternalSystem.LoadEnded ended) {
-            child.send(Frame.of(Frame.Kind.LOAD_ENDED, ended.faults()));
-        } else if (message instanceof Shutdown) {
-            child.signal("TERM");
-        } else if (message instanceof Output) {
-            emitOutput(context);
+        switch (message) {
+            case Invoke invoke
+            when invoke.operation() instanceof KeyValueOperation operation ->
+                child.send(Frames.of(invoke.operationId(), operation));
+            case Invoke invoke
+            when invoke.operation() instanceof ExternalSystem.DirectRead read ->
+                child.send(Frames.of(invoke.operationId(), read));
+            case Invoke invoke ->
+                context.emit(new ClientEvent.Failed(invoke.operationId(), "not a key-value operation"));
+            case ExternalSystem.LoadEnded ended -> child.send(Frame.of(Frame.Kind.LOAD_ENDED, ended.faults()));
+            case Shutdown _ -> child.signal("TERM");
+            case Output _ -> emitOutput(context);
+            default -> {}
         }
     }
 

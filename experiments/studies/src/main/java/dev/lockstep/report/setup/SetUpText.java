@@ -25,6 +25,7 @@ import dev.lockstep.workload.OperationKinds;
 import dev.lockstep.workload.Phases;
 import dev.lockstep.workload.Rate;
 import dev.lockstep.workload.Renewals;
+import dev.lockstep.workload.Script;
 import dev.lockstep.workload.Trace;
 import dev.lockstep.workload.Workload;
 import java.util.Arrays;
@@ -236,45 +237,52 @@ public final class SetUpText {
     }
 
     private static String load(Workload workload, int clients) {
-        if (workload instanceof OpenLoop open) {
-            return rate(open.rate())
-                    + (open.gaps() == null
-                            ? ""
-                            : " with "
-                                    + CaseFormat.UPPER_CAMEL.to(
-                                            CaseFormat.LOWER_CAMEL,
-                                            open.gaps().getClass().getSimpleName())
-                                    + " gaps");
-        } else if (workload instanceof ClosedLoop closed) {
-            return "closed loop of " + NumberFormats.counted(clients, "client")
-                    + (closed.outstanding() == 1 ? "" : " x " + NumberFormats.counted(closed.outstanding(), "request"));
-        } else if (workload instanceof Phases phases) {
-            return phases.phases().size() > 3
-                    ? NumberFormats.counted(phases.phases().size(), "phase") + " of load"
-                    : phases.phases().stream()
-                            .map(phase -> load(phase, clients))
-                            .collect(Collectors.joining(" then "));
-        } else if (workload instanceof Renewals renewals) {
-            return NumberFormats.counted(clients, "lease") + " renewed every " + DurationText.format(renewals.period())
-                    + (renewals.load() == null ? "" : " and " + load(renewals.load(), clients));
-        } else if (workload instanceof Trace trace) {
-            Double speed = trace.speed();
-            return "a recorded trace" + (speed == null ? "" : " at speed " + NumberFormats.significant(speed, 6));
+        switch (workload) {
+            case OpenLoop open -> {
+                return rate(open.rate())
+                        + (open.gaps() == null
+                                ? ""
+                                : " with "
+                                        + CaseFormat.UPPER_CAMEL.to(
+                                                CaseFormat.LOWER_CAMEL,
+                                                open.gaps().getClass().getSimpleName())
+                                        + " gaps");
+            }
+            case ClosedLoop closed -> {
+                return "closed loop of " + NumberFormats.counted(clients, "client")
+                        + (closed.outstanding() == 1
+                                ? ""
+                                : " x " + NumberFormats.counted(closed.outstanding(), "request"));
+            }
+            case Phases phases -> {
+                return phases.phases().size() > 3
+                        ? NumberFormats.counted(phases.phases().size(), "phase") + " of load"
+                        : phases.phases().stream()
+                                .map(phase -> load(phase, clients))
+                                .collect(Collectors.joining(" then "));
+            }
+            case Renewals renewals -> {
+                return NumberFormats.counted(clients, "lease") + " renewed every "
+                        + DurationText.format(renewals.period())
+                        + (renewals.load() == null ? "" : " and " + load(renewals.load(), clients));
+            }
+            case Trace trace -> {
+                Double speed = trace.speed();
+                return "a recorded trace" + (speed == null ? "" : " at speed " + NumberFormats.significant(speed, 6));
+            }
+            case Script _ -> {}
         }
         return "scripted operations";
     }
 
     private static String rate(Rate rate) {
-        if (rate instanceof Rate.Ramp ramp) {
-            return range(ramp.from(), ramp.to());
-        } else if (rate instanceof Rate.Stairs stairs) {
-            return range(stairs.from(), stairs.from() + stairs.steps() * stairs.step());
-        } else if (rate instanceof Rate.Spike spike) {
-            return range(spike.base(), spike.peak());
-        } else if (rate instanceof Rate.Burst burst) {
-            return range(burst.base(), burst.peak());
-        }
-        return EstimateText.of(((Rate.Steady) rate).perSecond()) + " op/s";
+        return switch (rate) {
+            case Rate.Ramp ramp -> range(ramp.from(), ramp.to());
+            case Rate.Stairs stairs -> range(stairs.from(), stairs.from() + stairs.steps() * stairs.step());
+            case Rate.Spike spike -> range(spike.base(), spike.peak());
+            case Rate.Burst burst -> range(burst.base(), burst.peak());
+            case Rate.Steady steady -> EstimateText.of(steady.perSecond()) + " op/s";
+        };
     }
 
     private static String range(double from, double to) {

@@ -30,15 +30,12 @@ final class ValueSizes {
     }
 
     private static String text(ValueSize size) {
-        if (size instanceof ValueSize.Fixed fixed) {
-            return fixed.size() + " values";
-        } else if (size instanceof ValueSize.Uniform uniform) {
-            return uniform.min() + " to " + uniform.max() + " values";
-        } else if (size instanceof ValueSize.Exponential exponential) {
-            return "values with a mean of " + exponential.mean();
-        } else if (size instanceof ValueSize.LogNormal logNormal) {
-            return "values with a median of " + logNormal.median();
-        }
-        return "values of mixed sizes";
+        return switch (size) {
+            case ValueSize.Fixed fixed -> fixed.size() + " values";
+            case ValueSize.Uniform uniform -> uniform.min() + " to " + uniform.max() + " values";
+            case ValueSize.Exponential exponential -> "values with a mean of " + exponential.mean();
+            case ValueSize.LogNormal logNormal -> "values with a median of " + logNormal.median();
+            case ValueSize.Mixture _ -> "values of mixed sizes";
+        };
     }
 }

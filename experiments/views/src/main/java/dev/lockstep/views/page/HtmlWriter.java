@@ -145,33 +145,32 @@ final class HtmlWriter {
     }
 
     private void add(Block block) {
-        if (block instanceof Prose prose) {
-            html.append("<p>").append(escaped(prose.text())).append("</p>\n");
-        } else if (block instanceof Banner verdict) {
-            html.append("<p class=\"verdict ").append(tone(verdict.tone())).append("\">");
-            html.append(escaped(verdict.text())).append("</p>\n");
-        } else if (block instanceof Headlines headlines) {
-            add(headlines);
-        } else if (block instanceof Folded folded) {
-            html.append("<details>\n<summary>").append(escaped(folded.label())).append("</summary>\n");
-            folded.paragraphs().forEach(text -> add(new Prose(text)));
-            html.append("</details>\n");
-        } else if (block instanceof Facts facts) {
-            add(facts);
-        } else if (block instanceof Table table) {
-            add(table);
-        } else if (block instanceof Chart chart) {
-            add(chart, chart.bands());
-        } else if (block instanceof HeatMap map) {
-            add(map.title(), new MapData(map), map.table());
-        } else if (block instanceof Multiples multiples) {
-            add(multiples);
-        } else if (block instanceof Preformatted preformatted) {
-            boolean isTall = preformatted.text().lines().count() > TALL_LINES;
-            // browsers drop a line feed directly after the tag
-            String classes = (escaped(preformatted.language()) + (isTall ? " tall" : "")).strip();
-            html.append("<pre class=\"").append(classes).append("\" tabindex=\"0\">\n");
-            html.append(escaped(preformatted.text())).append("</pre>\n");
+        switch (block) {
+            case Prose prose -> html.append("<p>").append(escaped(prose.text())).append("</p>\n");
+            case Banner verdict -> {
+                html.append("<p class=\"verdict ").append(tone(verdict.tone())).append("\">");
+                html.append(escaped(verdict.text())).append("</p>\n");
+            }
+            case Headlines headlines -> add(headlines);
+            case Folded folded -> {
+                html.append("<details>\n<summary>")
+                        .append(escaped(folded.label()))
+                        .append("</summary>\n");
+                folded.paragraphs().forEach(text -> add(new Prose(text)));
+                html.append("</details>\n");
+            }
+            case Facts facts -> add(facts);
+            case Table table -> add(table);
+            case Chart chart -> add(chart, chart.bands());
+            case HeatMap map -> add(map.title(), new MapData(map), map.table());
+            case Multiples multiples -> add(multiples);
+            case Preformatted preformatted -> {
+                boolean isTall = preformatted.text().lines().count() > TALL_LINES;
+                // browsers drop a line feed directly after the tag
+                String classes = (escaped(preformatted.language()) + (isTall ? " tall" : "")).strip();
+                html.append("<pre class=\"").append(classes).append("\" tabindex=\"0\">\n");
+                html.append(escaped(preformatted.text())).append("</pre>\n");
+            }
         }
     }
 
