@@ -167,6 +167,7 @@
     <kafka.version>4.4.0</kafka.version>
     <kryo.version>5.7.1</kryo.version>
     <lincheck.version>3.7</lincheck.version>
+    <mockito.version>5.24.0</mockito.version>
     <netty.version>4.2.22.Final</netty.version>
     <nullaway.version>0.14.4</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>

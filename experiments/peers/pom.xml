@@ -84,7 +84,7 @@
     <profile>
       <id>bench</id>
       <dependencies>
-        <!-- Kafka's simulation is in its test jars. It is called by reflection, and uses JUnit's assertions. -->
+        <!-- Kafka's simulation is in its test jars. It is called by reflection, and uses JUnit's assertions and Mockito. -->
         <dependency>
           <groupId>org.apache.kafka</groupId>
           <artifactId>kafka-raft</artifactId>
@@ -94,6 +94,20 @@
         <dependency>
           <groupId>org.apache.kafka</groupId>
           <artifactId>kafka-raft</artifactId>
+          <version>${kafka.version}</version>
+          <classifier>test</classifier>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.apache.kafka</groupId>
+          <artifactId>kafka-raft</artifactId>
+          <version>${kafka.version}</version>
+          <classifier>test-fixtures</classifier>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.apache.kafka</groupId>
+          <artifactId>kafka-clients</artifactId>
           <version>${kafka.version}</version>
           <classifier>test</classifier>
           <scope>test</scope>
@@ -102,7 +116,13 @@
           <groupId>org.apache.kafka</groupId>
           <artifactId>kafka-clients</artifactId>
           <version>${kafka.version}</version>
-          <classifier>test</classifier>
+          <classifier>test-fixtures</classifier>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.mockito</groupId>
+          <artifactId>mockito-core</artifactId>
+          <version>${mockito.version}</version>
           <scope>test</scope>
         </dependency>
         <dependency>
