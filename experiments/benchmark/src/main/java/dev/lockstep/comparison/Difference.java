@@ -1,11 +1,14 @@
 package dev.lockstep.comparison;
 
 import com.google.common.collect.ImmutableMap;
+import com.google.common.primitives.Doubles;
 import dev.lockstep.node.Internal;
+import dev.lockstep.statistics.StudentQuantiles;
 import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.Measured;
 import java.util.List;
 import java.util.Map;
+import org.apache.commons.math3.stat.inference.TTest;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,6 +74,35 @@ public record Difference(
             sample.add(i, first.get(i), other.get(i));
         }
         return sample.difference(measure, arm, Map.of());
+    }
+
+    /** Like {@link #of}, for equally many runs that do not form pairs, as on real threads. The interval pools both variances. */
+    @Internal
+    public static Difference ofIndependent(String measure, String arm, List<Double> first, List<Double> other) {
+        Difference paired = of(measure, arm, first, other);
+        Double firstDeviation = paired.firstEstimate.standardDeviation();
+        Double otherDeviation = paired.otherEstimate.standardDeviation();
+        if (firstDeviation == null || otherDeviation == null) {
+            return paired;
+        }
+        int runs = first.size();
+        double deviation = StrictMath.hypot(firstDeviation, otherDeviation);
+        double halfWidth = StudentQuantiles.of(2L * runs - 2, 1 - SIGNIFICANCE_LEVEL / 2) * deviation / Math.sqrt(runs);
+        return new Difference(
+                measure,
+                arm,
+                Map.of(),
+                paired.first,
+                paired.other,
+                new Estimate(runs, paired.difference.mean(), deviation, halfWidth),
+                paired.relative,
+                null,
+                deviation == 0
+                        ? paired.probability
+                        : new TTest().homoscedasticTTest(Doubles.toArray(first), Doubles.toArray(other)),
+                null,
+                paired.firstEstimate,
+                paired.otherEstimate);
     }
 
     /** Returns false if the interval is unreliable, or a lower bound leaves the sign of the difference open. */

@@ -1,12 +1,9 @@
 package dev.lockstep.cost;
 
 import dev.lockstep.store.Installation;
-import java.io.File;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 
 /** Determines the class path of this JVM, for starting another JVM with the same classes. */
 public final class JvmClassPath {
@@ -19,15 +16,6 @@ public final class JvmClassPath {
      */
     public static List<String> ofLockstep() {
         return Installation.current().classPath().stream().map(Path::toString).toList();
-    }
-
-    /** Returns Lockstep's class path as one string, including the entries added for the current command. */
-    static String withAdded() {
-        Set<String> places = new LinkedHashSet<>(ofLockstep());
-        if (Thread.currentThread().getContextClassLoader() instanceof URLClassLoader added) {
-            places.addAll(places(added));
-        }
-        return String.join(File.pathSeparator, places);
     }
 
     /** Returns the jars and directories that a class loader searches. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.control.ControllerSource;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.metric.ProtocolCost;
 import dev.lockstep.metric.StoredMetric;
 import dev.lockstep.scenario.Catalog;
 import dev.lockstep.scenario.RunResult;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Detects changes to the user's code that no hash shows, by repeating a sample of the stored runs: the function of an added metric, an
@@ -27,6 +29,7 @@ import java.util.stream.IntStream;
  * An edit that affects only other runs is missed.
  */
 final class CodeEdits {
+    private static final double MAX_COST_DRIFT = 0.01;
 
     /** With one seed per cell, a run of every cell would repeat the whole sweep. */
     private static final int MAX_SAMPLED_CELLS = 5;
@@ -100,7 +103,7 @@ final class CodeEdits {
                 Number value = run.result().measures().get(metric.name());
                 String was = saved.isMissingNode() ? "absent" : Double.toString(saved.asDouble());
                 String now = value == null ? "absent" : Double.toString(value.doubleValue());
-                if (!was.equals(now)) {
+                if (!was.equals(now) && !isNearlySameCost(metric, saved, value)) {
                     throw new InvalidInputException(
                             "metric=" + metric.name() + " has changed since it was saved in " + directory + ": in "
                                     + run.cell().text() + " with seed "
@@ -109,6 +112,13 @@ final class CodeEdits {
                 }
             }
         });
+    }
+
+    /** Another update of the JDK may allocate slightly more or less. */
+    private static boolean isNearlySameCost(StoredMetric metric, JsonNode saved, @Nullable Number now) {
+        return ProtocolCost.named(metric.name()).isPresent()
+                && now != null
+                && Math.abs(now.doubleValue() - saved.asDouble()) <= MAX_COST_DRIFT * saved.asDouble();
     }
 
     /** Returns a part of the first stored result of each cell, by the index of its run. */

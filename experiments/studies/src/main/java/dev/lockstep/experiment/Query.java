@@ -6,6 +6,7 @@ import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.execution.OrderedExecutor;
 import dev.lockstep.measure.RunRecorder;
 import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.metric.NodeLabel;
 import dev.lockstep.metric.Split;
 import dev.lockstep.metric.YieldingMetrics;
 import dev.lockstep.node.ProtocolEvent;
@@ -38,14 +39,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Splits the metrics of simulated runs by time, node and kind, or exports their events. Instances are immutable.
+ * Splits the metrics of simulated runs by time, node, kind and label, or exports their events. Instances are immutable.
  *
  * <pre>{@code
  * Query.of(scenario, 1).every(Duration.ofSeconds(1)).table(Metrics.THROUGHPUT, Metrics.LATENCY_P99).save("timeline.csv");
  * }</pre>
  *
  * <p>The first table or export executes the runs, in parallel, and keeps up to 128 MB of their requests and messages. Later ones of
- * the same result, or of copies of the same query, reuse those. They repeat a run only if it did not fit, or if they need utilization,
+ * the same result, or of copies of the same query, reuse those. They repeat a run only if it did not fit, or if they need a label, utilization,
  * a gauge or the events of a protocol.
  *
  * <p>Without {@link #every} or {@link #between}, a table covers the measurement window, and {@code failedShare} counts an overdue
@@ -157,6 +158,32 @@ public final class Query {
         return new Query(sources, split.byNode(), workers, cache);
     }
 
+    /** Returns a copy with a row for each value of a label. It is that of the same node as with {@link #byNode}, or of a delivery's receiver. */
+    public Query by(NodeLabel label) {
+        Split labelled = split.by(label);
+        labelled.requireApplicable(scenarios());
+        return new Query(sources, labelled, workers, cache);
+    }
+
+    /** Like {@link #by(NodeLabel)}: {@code by("speed", at -> at.node() < 200 ? "fast" : "slow")}. */
+    public Query by(String name, Function<NodeLabel.Subject, String> label) {
+        return by(NodeLabel.of(name, label));
+    }
+
+    /** Returns a copy with a row for each {@linkplain NodeLabel#ROLE role}, such as leader, follower and client. */
+    public Query byRole() {
+        return by(NodeLabel.ROLE);
+    }
+
+    /**
+     * Returns a copy with a row for each region.
+     *
+     * @throws IllegalArgumentException if the network has no regions
+     */
+    public Query byRegion() {
+        return by(NodeLabel.REGION);
+    }
+
     /** Returns a copy with a row for each kind of request, kind of message, or class of event. */
     public Query byKind() {
         return new Query(sources, split.byKind(), workers, cache);
@@ -191,8 +218,24 @@ public final class Query {
      * @throws IllegalStateException if a repeated run has another fingerprint
      */
     public DataTable latencies() {
-        scenarios().forEach(RequestRows::requireAwaitedRequests);
-        RequestRows table = new RequestRows(split);
+        return waits(RequestRows.Subject.REQUEST);
+    }
+
+    /**
+     * Executes the runs, and returns a row with the time until each item reached each other node, in {@code deliverySeconds}. A node
+     * that never got it, or crashed first, has a lower bound. Items that may still have been spreading at the end have no rows.
+     *
+     * @throws IllegalArgumentException after {@link #every} or {@link #byKind}, if there are more than five million rows, or if the
+     *     protocol spreads no items
+     * @throws IllegalStateException if a repeated run has another fingerprint
+     */
+    public DataTable deliveries() {
+        return waits(RequestRows.Subject.DELIVERY);
+    }
+
+    private DataTable waits(RequestRows.Subject subject) {
+        scenarios().forEach(subject::requireIn);
+        RequestRows table = new RequestRows(subject, split);
         table.addParameters(parameters());
         execute(source -> table.newRecorder(), run -> table.add(run.source.cell, run.result, run.recorder));
         Frame frame = table.frame();

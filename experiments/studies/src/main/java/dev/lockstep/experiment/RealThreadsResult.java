@@ -3,6 +3,8 @@ package dev.lockstep.experiment;
 import com.google.common.collect.Lists;
 import dev.lockstep.metric.HeapProbing;
 import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.metric.NodeLabel;
+import dev.lockstep.metric.Split;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.results.Outcome;
 import dev.lockstep.runner.JavaEntryPoint;
@@ -13,7 +15,9 @@ import dev.lockstep.scenario.Comparison;
 import dev.lockstep.scenario.Conclusion;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.real.ResourceValues;
 import dev.lockstep.study.real.RealOutcome;
+import dev.lockstep.study.real.ReplicaResources;
 import dev.lockstep.sweep.ArmGrid;
 import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.RealCell;
@@ -22,6 +26,7 @@ import dev.lockstep.threshold.Thresholds;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -96,6 +101,38 @@ public final class RealThreadsResult extends StudyResult<RealThreadsResult> {
         return table(outcome.timeline(Lists.transform(Lists.asList(first, others), Metric::name)));
     }
 
+    /**
+     * Returns the CPU time, allocation and heap per replica, with a row for each cell, value of a label and seed. The costs are per
+     * operation, or per second if none succeeded.
+     */
+    public DataTable by(NodeLabel label) {
+        return resources(Split.NONE.by(label));
+    }
+
+    /** Like {@link #by(NodeLabel)}: {@code by("speed", at -> at.node() < 2 ? "fast" : "slow")}. */
+    public DataTable by(String name, Function<NodeLabel.Subject, String> label) {
+        return by(NodeLabel.of(name, label));
+    }
+
+    /** Like {@link #by(NodeLabel)}, for each role. A replica that changes its role counts under each for its time. */
+    public DataTable byRole() {
+        return by(NodeLabel.ROLE);
+    }
+
+    /** Like {@link #by(NodeLabel)}, for each region. */
+    public DataTable byRegion() {
+        return by(NodeLabel.REGION);
+    }
+
+    /** Like {@link #by(NodeLabel)}, for each replica. */
+    public DataTable byNode() {
+        return resources(Split.NONE.byNode());
+    }
+
+    private DataTable resources(Split split) {
+        return table(ReplicaResources.of(ReplicaResources.runsOf(cells), split));
+    }
+
     /** Returns the verdict of all checks, on real threads and in virtual time. It ignores thresholds and interference. */
     public CheckStatus status() {
         return outcome.log().checks().status();
@@ -160,12 +197,12 @@ public final class RealThreadsResult extends StudyResult<RealThreadsResult> {
         /**
          * Returns the mean on real threads. With several seeds, it has a 95% confidence interval.
          *
-         * @throws AssertionError if other processes interfered with a run
+         * @throws AssertionError if other processes interfered with a run, unless the metric is an amount of memory or threads
          * @throws NoSuchElementException unless every run has a value
          */
         public Estimate estimate(Metric metric) {
             RealCell cell = passed();
-            if (cell.isInvalid()) {
+            if (cell.isInvalid() && ResourceValues.dependsOnSpeed(metric.name())) {
                 throw unsound(cell);
             } else if (cell.isDistorted(metric)) {
                 throw new NoSuchElementException(

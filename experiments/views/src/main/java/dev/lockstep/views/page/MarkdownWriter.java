@@ -18,18 +18,29 @@ import dev.lockstep.page.Section;
 import dev.lockstep.page.Table;
 import dev.lockstep.page.Tone;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Writes a page as GitHub Flavored Markdown. Charts are replaced by their data tables. */
+/** Writes a page as GitHub Flavored Markdown. A chart is replaced by its image, or else by its data table. */
 final class MarkdownWriter {
 
     private final StringBuilder text = new StringBuilder();
 
-    private MarkdownWriter() {}
+    private final Function<Block, Optional<String>> images;
 
-    /** Renders the page as Markdown. */
+    private MarkdownWriter(Function<Block, Optional<String>> images) {
+        this.images = images;
+    }
+
+    /** Renders the page as Markdown without images. */
     static String write(Page page) {
-        MarkdownWriter writer = new MarkdownWriter();
+        return write(page, chart -> Optional.empty());
+    }
+
+    /** Renders the page. {@code images} gives the URL of the image of a chart or heat map, if it has one. */
+    static String write(Page page, Function<Block, Optional<String>> images) {
+        MarkdownWriter writer = new MarkdownWriter(images);
         writer.paragraph("# " + MarkdownText.oneLine(page.title()));
         if (!page.subtitle().isEmpty()) {
             writer.paragraph(MarkdownText.paragraph(page.subtitle()));
@@ -42,26 +53,29 @@ final class MarkdownWriter {
     }
 
     private void add(Block block) {
-        switch (block) {
-            case Prose prose -> paragraph(MarkdownText.paragraph(prose.text()));
-            case Banner verdict -> paragraph("> **" + MarkdownText.oneLine(verdict.text()) + "**");
-            case Headlines headlines -> add(headlines.table());
-            case Folded folded -> folded.paragraphs().forEach(text -> add(new Prose(text)));
-            case Facts facts ->
-                paragraph(facts.items().stream().map(MarkdownWriter::listItem).collect(Collectors.joining("\n")));
-            case Table table -> add(table);
-            case Chart chart -> add(chart);
-            case HeatMap map -> {
-                paragraph("### " + MarkdownText.oneLine(map.title()));
-                add(map.table());
+        if (block instanceof Prose prose) {
+            paragraph(MarkdownText.paragraph(prose.text()));
+        } else if (block instanceof Banner verdict) {
+            paragraph("> **" + MarkdownText.oneLine(verdict.text()) + "**");
+        } else if (block instanceof Headlines headlines) {
+            add(headlines.table());
+        } else if (block instanceof Folded folded) {
+            folded.paragraphs().forEach(text -> add(new Prose(text)));
+        } else if (block instanceof Facts facts) {
+            paragraph(facts.items().stream().map(MarkdownWriter::listItem).collect(Collectors.joining("\n")));
+        } else if (block instanceof Table table) {
+            add(table);
+        } else if (block instanceof Chart chart) {
+            addFigure(chart.title(), chart, () -> addData(chart));
+        } else if (block instanceof HeatMap map) {
+            addFigure(map.title(), map, () -> add(map.table()));
+        } else if (block instanceof Multiples multiples) {
+            if (!multiples.title().isEmpty()) {
+                paragraph("### " + MarkdownText.oneLine(multiples.title()));
             }
-            case Multiples multiples -> {
-                if (!multiples.title().isEmpty()) {
-                    paragraph("### " + MarkdownText.oneLine(multiples.title()));
-                }
-                multiples.panels().forEach(this::add);
-            }
-            case Preformatted preformatted -> add(preformatted);
+            multiples.panels().forEach(this::add);
+        } else if (block instanceof Preformatted preformatted) {
+            add(preformatted);
         }
     }
 
@@ -70,8 +84,13 @@ final class MarkdownWriter {
         return "- " + label + MarkdownText.paragraph(fact.text());
     }
 
-    private void add(Chart chart) {
-        paragraph("### " + MarkdownText.oneLine(chart.title()));
+    private void addFigure(String title, Block figure, Runnable data) {
+        String caption = MarkdownText.oneLine(title);
+        paragraph("### " + caption);
+        images.apply(figure).ifPresentOrElse(url -> paragraph("![" + caption + "](<" + url + ">)"), data);
+    }
+
+    private void addData(Chart chart) {
         Chart shown = Downsampling.of(chart);
         add(ChartTable.of(shown));
         if (shown.points() < chart.points()) {
