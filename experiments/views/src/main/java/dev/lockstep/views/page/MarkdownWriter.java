@@ -53,29 +53,23 @@ final class MarkdownWriter {
     }
 
     private void add(Block block) {
-        if (block instanceof Prose prose) {
-            paragraph(MarkdownText.paragraph(prose.text()));
-        } else if (block instanceof Banner verdict) {
-            paragraph("> **" + MarkdownText.oneLine(verdict.text()) + "**");
-        } else if (block instanceof Headlines headlines) {
-            add(headlines.table());
-        } else if (block instanceof Folded folded) {
-            folded.paragraphs().forEach(text -> add(new Prose(text)));
-        } else if (block instanceof Facts facts) {
-            paragraph(facts.items().stream().map(MarkdownWriter::listItem).collect(Collectors.joining("\n")));
-        } else if (block instanceof Table table) {
-            add(table);
-        } else if (block instanceof Chart chart) {
-            addFigure(chart.title(), chart, () -> addData(chart));
-        } else if (block instanceof HeatMap map) {
-            addFigure(map.title(), map, () -> add(map.table()));
-        } else if (block instanceof Multiples multiples) {
-            if (!multiples.title().isEmpty()) {
-                paragraph("### " + MarkdownText.oneLine(multiples.title()));
+        switch (block) {
+            case Prose prose -> paragraph(MarkdownText.paragraph(prose.text()));
+            case Banner verdict -> paragraph("> **" + MarkdownText.oneLine(verdict.text()) + "**");
+            case Headlines headlines -> add(headlines.table());
+            case Folded folded -> folded.paragraphs().forEach(text -> add(new Prose(text)));
+            case Facts facts ->
+                paragraph(facts.items().stream().map(MarkdownWriter::listItem).collect(Collectors.joining("\n")));
+            case Table table -> add(table);
+            case Chart chart -> addFigure(chart.title(), chart, () -> addData(chart));
+            case HeatMap map -> addFigure(map.title(), map, () -> add(map.table()));
+            case Multiples multiples -> {
+                if (!multiples.title().isEmpty()) {
+                    paragraph("### " + MarkdownText.oneLine(multiples.title()));
+                }
+                multiples.panels().forEach(this::add);
             }
-            multiples.panels().forEach(this::add);
-        } else if (block instanceof Preformatted preformatted) {
-            add(preformatted);
+            case Preformatted preformatted -> add(preformatted);
         }
     }
 
