@@ -5,7 +5,7 @@ protocol: server
 nodes: 3
 clients: 3
 options:
-  variables: {version: 1.1.5, writes: majority}
+  variables: {version: 2.1.0, writes: majority}
   jars: ['org.apache.pekko:pekko-distributed-data_2.13:${version}', target/classes]
   mainClass: org.example.servers.PekkoStore
   arguments: ['${writes}']

@@ -13,7 +13,7 @@
     <dependency>
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-distributed-data_2.13</artifactId>
-      <version>1.1.5</version>
+      <version>2.1.0</version>
       <scope>provided</scope>
     </dependency>
     <dependency>

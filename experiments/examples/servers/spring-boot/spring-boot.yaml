@@ -3,7 +3,7 @@ protocol: server
 nodes: 1
 clients: 2
 options:
-  variables: {version: 3.5.16}
+  variables: {version: 4.2.1}
   jars: ['org.springframework.boot:spring-boot-starter-web:${version}', target/classes]
   mainClass: org.example.servers.SpringStore
   client: {className: org.example.servers.SpringClient}
