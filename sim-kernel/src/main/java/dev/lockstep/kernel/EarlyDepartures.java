@@ -11,9 +11,15 @@ import org.jspecify.annotations.Nullable;
  * meets exactly the messages that leave after it. An action that was not known in time may still crash the sender. Its early messages
  * are then <em>recalled</em>: they are dropped on arrival. Any other such action misses them.
  *
+ * <p>A run with early departures is not event for event the same as one without: simultaneous events can swap, and a connection sees
+ * its next message sooner. A search must repeat a run exactly after it has replaced a trigger or a live intervention by a planned
+ * fault. So each node loop gives its first {@value #EXACT_MESSAGES} departures an event, which covers a typical generated run.
+ *
  * <p>Only global actions change this state while several node loops run, so those may read it concurrently.
  */
 final class EarlyDepartures {
+
+    static final long EXACT_MESSAGES = 250_000;
 
     private static final long MAX_LEAD_NANOS = 1_000_000;
 

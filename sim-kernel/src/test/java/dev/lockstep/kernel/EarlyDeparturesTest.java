@@ -60,8 +60,9 @@ class EarlyDeparturesTest {
 
         Broadcast(boolean acceptsEarly, long limitNanos, Consumer<Broadcast> script) {
             this.acceptsEarly = acceptsEarly;
-            simulation = Simulation.builder()
-                    .seed(1)
+            SimulationBuilder builder = Simulation.builder();
+            builder.exactMessages = 0;
+            simulation = builder.seed(1)
                     .network(this)
                     .listener(this)
                     .timeLimit(Duration.ofNanos(limitNanos))

@@ -97,6 +97,11 @@ final class SiteTracker implements Observer, TriggerListener {
     }
 
     @Override
+    public boolean mayIntervene() {
+        return true;
+    }
+
+    @Override
     public void reached(TriggerPoint point, String type, Object subject, int node, int peer, long timeNanos) {
         if (point == TriggerPoint.RECEIVE || point == TriggerPoint.TIMEOUT) {
             return;
