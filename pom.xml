@@ -155,7 +155,7 @@
     <asm.version>9.11.1</asm.version>
     <guava.version>33.8.0-jre</guava.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <jackson.version>2.23.1</jackson.version>
+    <jackson.version>3.3.1</jackson.version>
     <jacoco.version>0.8.16</jacoco.version>
     <jmh.version>1.37</jmh.version>
     <jqwik.version>1.9.3</jqwik.version>
@@ -186,7 +186,8 @@
     <asm.oldest>9.8</asm.oldest>
     <guava.oldest>21.0</guava.oldest>
     <hdrhistogram.oldest>2.1.12</hdrhistogram.oldest>
-    <jackson.oldest>2.17.0</jackson.oldest>
+    <jackson.oldest>3.1.4</jackson.oldest>
+    <jackson-annotations.oldest>2.21</jackson-annotations.oldest>
     <netty.oldest>4.1.50.Final</netty.oldest>
     <snakeyaml.oldest>1.33</snakeyaml.oldest>
   </properties>

@@ -2,7 +2,6 @@ package dev.lockstep.canary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.bench.Baseline;
 import dev.lockstep.bench.BaselineComparison;
 import dev.lockstep.bench.CaseComparison;
@@ -26,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A slower system does not pass through anything that a baseline or a suite stores, filters or cannot compare. */
 @Tag("slow")

@@ -2,7 +2,6 @@ package dev.lockstep.canary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.cli.Verbose;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.scenario.Scenario;
@@ -21,6 +20,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Tests a subject with the command line, as a user would. */
 final class Commands {
@@ -193,13 +193,13 @@ final class Commands {
             while (true) {
                 JsonNode job = json.readTree(CLIENT.send(request, HttpResponse.BodyHandlers.ofString())
                         .body());
-                String state = job.path("state").asText();
+                String state = job.path("state").asString("");
                 if (!List.of("WAITING", "RUNNING").contains(state)) {
                     assertThat(state).as(job.toString()).isIn("HELD", "FAILED", "UNDECIDED");
                     return new Report(state.equals("FAILED"), job.toString(), !state.equals("UNDECIDED"));
                 }
-                request = HttpRequest.newBuilder(
-                                api.resolve("job?from=1000&id=" + job.get("id").asText() + "&token=" + server.token()))
+                request = HttpRequest.newBuilder(api.resolve(
+                                "job?from=1000&id=" + job.get("id").asString("") + "&token=" + server.token()))
                         .build();
             }
         }

@@ -3,7 +3,6 @@ package dev.lockstep.canary;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.cli.Verbose;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.experiment.Experiment;
@@ -29,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** Executes the commands that summaries and pages print to repeat a run. The run database has the fingerprints to compare. */
 @Tag("slow")
@@ -203,7 +203,7 @@ class PrintedCommandsTest {
             return List.of();
         }
         return LockstepMapper.json().readTree(json.toString(UTF_8)).findValues("fingerprint").stream()
-                .map(JsonNode::asText)
+                .map(JsonNode::asString)
                 .toList();
     }
 

@@ -2,7 +2,6 @@ package dev.lockstep.canary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.cli.Verbose;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.history.HistoryStore;
@@ -35,6 +34,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** A result that is read back from the run database has the verdict of the live one, and its command repeats it. */
 @Tag("slow")
@@ -217,9 +217,9 @@ class StoredRunShortcutsTest {
         record("sweep", scenario(Defect.NONE), "--seeds=1..3");
         replaceInSpool("(?s)\\{\"verdict\":\\{\"status.*", "");
 
-        assertThat(early.at("/verdict/text").asText()).isEqualTo("broken off");
-        assertThat(early.get("hasReport").asBoolean()).isFalse();
-        assertThat(tones(early.at("/session/session").asText())).containsExactly("GOOD", "GOOD");
+        assertThat(early.at("/verdict/text").asString("")).isEqualTo("broken off");
+        assertThat(early.get("hasReport").asBoolean(false)).isFalse();
+        assertThat(tones(early.at("/session/session").asString(""))).containsExactly("GOOD", "GOOD");
         assertThat(verdict(newest())).isEqualTo("broken off");
         assertThat(get("/report?session=" + newest())).containsSubsequence("(sweep): broken off", "all checks held");
     }
@@ -233,11 +233,11 @@ class StoredRunShortcutsTest {
 
         assertThat(sessions).isNotEmpty();
         for (JsonNode session : sessions) {
-            String page = report(session.get("session").asText() + "/0");
+            String page = report(session.get("session").asString("") + "/0");
             assertThat(page).contains("their outcome is unknown", "No command repeats this run");
             assertThat(COMMAND.matcher(page).find()).isFalse();
-            assertThat(tones(session.get("session").asText()))
-                    .hasSize(session.get("runs").asInt());
+            assertThat(tones(session.get("session").asString("")))
+                    .hasSize(session.get("runs").asInt(0));
         }
         assertThat(record("history", "show").out).containsPattern("thresholds +unknown");
     }
@@ -276,7 +276,7 @@ class StoredRunShortcutsTest {
                 .contains(LockstepMapper.json()
                         .readTree(again.out)
                         .get("fingerprint")
-                        .asText());
+                        .asString(""));
         assertThat(record("history", "show").out).contains("No command repeats this run", "protocol.jar");
     }
 
@@ -379,13 +379,13 @@ class StoredRunShortcutsTest {
     }
 
     private String newest() throws Exception {
-        return json("/api/sessions").at("/sessions/0/session").asText();
+        return json("/api/sessions").at("/sessions/0/session").asString("");
     }
 
     /** Returns the verdict of a session, which must be the same in each view. */
     private String verdict(String session) throws Exception {
         String text =
-                json("/api/sessions").get("verdicts").get(session).get("text").asText();
+                json("/api/sessions").get("verdicts").get(session).get("text").asString("");
         assertThat(record("history", "show", session).out.lines().findFirst().orElseThrow())
                 .endsWith("   " + text);
         assertThat(record("history").out)
@@ -430,10 +430,10 @@ class StoredRunShortcutsTest {
     /** Returns the colour of each run's outcome in the list of a session's runs. */
     private List<String> tones(String session) throws Exception {
         JsonNode table = json("/api/session?id=" + session).get("table");
-        int outcome = table.get("columns").findValuesAsText("header").indexOf("outcome");
+        int outcome = table.get("columns").findValuesAsString("header").indexOf("outcome");
         return table.get("rows")
                 .valueStream()
-                .map(row -> row.get(outcome).get("tone").asText())
+                .map(row -> row.get(outcome).get("tone").asString(""))
                 .toList();
     }
 

@@ -3,7 +3,6 @@ package dev.lockstep.canary;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.cli.ExitCode;
 import dev.lockstep.cli.Verbose;
 import dev.lockstep.data.DurationDistribution;
@@ -47,6 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A broken system does not pass through what a study or search stores, skips or samples, and a correct one is not failed by it. */
 @Tag("slow")

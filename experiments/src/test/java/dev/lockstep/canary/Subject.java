@@ -1,6 +1,5 @@
 package dev.lockstep.canary;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.Scenario;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.example.canary.CanaryClient;
 import org.example.canary.CanaryServer;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * What one cell of a matrix tests.

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.cli.Lockstep;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.experiment.Experiment;
@@ -28,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 class GossipsubTest {
 
@@ -210,11 +210,11 @@ class GossipsubTest {
 
         assertThat(rows).hasSize(6);
         for (JsonNode row : rows) {
-            if (row.path("kilobytes").asInt() <= maxKilobytes
-                    && row.path("quantity").asText().endsWith("(ms)")) {
-                assertThat(row.path("simulated").asDouble())
+            if (row.path("kilobytes").asInt(0) <= maxKilobytes
+                    && row.path("quantity").asString("").endsWith("(ms)")) {
+                assertThat(row.path("simulated").asDouble(0))
                         .as("%s", row)
-                        .isCloseTo(row.path("published").asDouble(), withinPercentage(percent));
+                        .isCloseTo(row.path("published").asDouble(0), withinPercentage(percent));
             }
         }
     }

@@ -2,7 +2,6 @@ package dev.lockstep.catalog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.pbft.PbftOptions;
 import dev.lockstep.scenario.FastCluster;
 import dev.lockstep.scenario.RunResult;
@@ -13,6 +12,7 @@ import dev.lockstep.scenario.Verdicts;
 import dev.lockstep.store.ScenarioIdentity;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** PBFT's throughput over long distances is that of its replicas. */
 class PbftLimitsTest {

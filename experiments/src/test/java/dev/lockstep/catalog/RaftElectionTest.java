@@ -2,7 +2,6 @@ package dev.lockstep.catalog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.cli.Verbose;
 import dev.lockstep.data.LockstepMapper;
 import java.io.ByteArrayOutputStream;
@@ -12,6 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 @Tag("slow")
 class RaftElectionTest {
@@ -25,8 +25,8 @@ class RaftElectionTest {
                         .filter(line -> line.startsWith("{"))
                         .findFirst()
                         .orElseThrow());
-        assertThat(report.at("/counts/trialsWithoutLeader").longValue()).isEqualTo(withoutLeader);
-        assertThat(report.at("/cells/0/measures/millisToLastHeartbeat/runs").longValue())
+        assertThat(report.at("/counts/trialsWithoutLeader").longValue(0)).isEqualTo(withoutLeader);
+        assertThat(report.at("/cells/0/measures/millisToLastHeartbeat/runs").longValue(0))
                 .isEqualTo(3 - withoutLeader);
     }
 

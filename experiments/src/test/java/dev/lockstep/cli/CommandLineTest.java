@@ -2,7 +2,6 @@ package dev.lockstep.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.node.RuntimeRevision;
 import java.io.ByteArrayOutputStream;
@@ -17,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 class CommandLineTest {
 
@@ -57,8 +57,8 @@ class CommandLineTest {
                 "measures")) {
             assertThat(result.has(field)).as(field).isTrue();
         }
-        assertThat(result.get("scenario").textValue()).isEqualTo("echo-test");
-        assertThat(result.get("virtualSeconds").doubleValue()).isEqualTo(2);
+        assertThat(result.get("scenario").stringValue(null)).isEqualTo("echo-test");
+        assertThat(result.get("virtualSeconds").doubleValue(0)).isEqualTo(2);
         assertThat(output.err).isEmpty();
     }
 
@@ -129,8 +129,7 @@ class CommandLineTest {
         Output output = execute("run", "echo-test", "--json", "--trials", "3");
         assertThat(output.out.lines()).hasSize(1);
         JsonNode result = LockstepMapper.json().readTree(output.out);
-        assertThat(result.fieldNames())
-                .toIterable()
+        assertThat(result.propertyNames())
                 .contains("scenario", "seeds", "fingerprint", "wallSeconds", "cpuSeconds", "violations", "cells");
     }
 
@@ -166,7 +165,7 @@ class CommandLineTest {
         assertThat(output.exitCode).isEqualTo(1);
         JsonNode violations = LockstepMapper.json().readTree(output.out).get("violations");
         assertThat(violations).hasSize(1);
-        assertThat(violations.get(0).get("invariant").textValue()).isEqualTo("answer-limit");
+        assertThat(violations.get(0).get("invariant").stringValue(null)).isEqualTo("answer-limit");
         assertThat(output.err).contains("replay ");
     }
 
@@ -233,7 +232,7 @@ class CommandLineTest {
         assertThat(LockstepMapper.json()
                         .readTree(execute("schema").out)
                         .get("$schema")
-                        .textValue())
+                        .stringValue(null))
                 .isEqualTo("https://json-schema.org/draft/2020-12/schema");
     }
 

@@ -2,7 +2,6 @@ package dev.lockstep.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.metric.MetricRecorder;
 import dev.lockstep.metric.MetricRegistry;
@@ -35,6 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** {@code --export} and {@code --every}. In a command, {@code ~} stands for the temporary directory. */
 @Tag("ci")
@@ -206,7 +206,7 @@ class ExportTest {
                 "real ~s.yaml --set protocol=gossip --set workload.openLoop.start=0s --duration 500ms --warm-up 0s --json --export requests=~r.csv");
 
         JsonNode invoked = LockstepMapper.json().readTree(json).requiredAt("/real/operations/invoked");
-        assertThat(column("r.csv", "id")).hasSize(invoked.asInt());
+        assertThat(column("r.csv", "id")).hasSize(invoked.asInt(0));
     }
 
     @Test

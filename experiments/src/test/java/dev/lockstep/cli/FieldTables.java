@@ -4,9 +4,6 @@ import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import dev.lockstep.data.JsonNodes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -16,6 +13,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 
 /** Writes the manual's tables of fields, faults and options. */
 final class FieldTables {
@@ -35,9 +34,9 @@ final class FieldTables {
         // the order of a sealed interface's records depends on the compiler
         for (JsonNode definition : schema.path("$defs")) {
             if (definition.path("oneOf") instanceof ArrayNode kinds) {
-                List<JsonNode> sorted = JsonNodes.values(kinds)
+                List<JsonNode> sorted = kinds.valueStream()
                         .sorted(Comparator.comparing(
-                                kind -> kind.at("/required/0").asText()))
+                                kind -> kind.at("/required/0").asString("")))
                         .toList();
                 kinds.removeAll().addAll(sorted);
             }
@@ -63,7 +62,7 @@ final class FieldTables {
 
     private static boolean refersTo(ScenarioField field, String definition) {
         return field.forms().stream()
-                .anyMatch(form -> form.path("$ref").asText().equals("#/$defs/" + definition));
+                .anyMatch(form -> form.path("$ref").asString("").equals("#/$defs/" + definition));
     }
 
     /** Returns a table of the outermost fields. */
@@ -172,8 +171,8 @@ final class FieldTables {
                         .noneMatch(form -> form.at("/oneOf/0").has("properties")))
                 .flatMap(parent -> parent.forms().stream())
                 .filter(form -> form.has("properties"))
-                .flatMap(form -> JsonNodes.values(form.path("required")))
-                .map(JsonNode::asText)
+                .flatMap(form -> form.path("required").valueStream())
+                .map(JsonNode::asString)
                 .anyMatch(field.leaf()::equals);
     }
 }

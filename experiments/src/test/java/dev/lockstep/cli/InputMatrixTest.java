@@ -3,7 +3,6 @@ package dev.lockstep.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Streams;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.experiment.Setting;
@@ -36,6 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Every measuring command against every input. A cell shows the input's effect, or is refused with a command that shows it. The run
@@ -70,7 +70,7 @@ class InputMatrixTest {
                     .as(text)
                     .isZero();
             return LockstepMapper.json().readTree(json.toString(UTF_8)).findValues("v").stream()
-                    .map(JsonNode::asText)
+                    .map(JsonNode::asString)
                     .toList();
         }
     }

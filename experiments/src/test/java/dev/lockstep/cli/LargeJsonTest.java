@@ -2,7 +2,6 @@ package dev.lockstep.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.LockstepMapper;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -10,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 @Tag("ci")
 class LargeJsonTest {
@@ -25,7 +25,7 @@ class LargeJsonTest {
                 .isZero();
 
         JsonNode result = LockstepMapper.json().readTree(out.toString(StandardCharsets.UTF_8));
-        assertThat(result.path("events").asLong()).isPositive();
+        assertThat(result.path("events").asLong(0)).isPositive();
         assertThat(result.has("nodes")).isEqualTo(listed > 0);
         assertThat(result.path("nodeCpuSeconds").size()).isEqualTo(listed);
     }

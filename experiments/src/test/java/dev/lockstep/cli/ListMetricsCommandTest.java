@@ -2,13 +2,13 @@ package dev.lockstep.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.LockstepMapper;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 class ListMetricsCommandTest {
 
@@ -28,9 +28,9 @@ class ListMetricsCommandTest {
                 LockstepMapper.json().readTree(list(0, "--json", "--with", "src/test/resources/released/protocol.jar"));
 
         assertThat(json.path("metrics"))
-                .filteredOn(metric -> metric.path("scope").asText().equals("released-example"))
-                .extracting(metric -> metric.path("name").asText() + " "
-                        + metric.path("better").asText())
+                .filteredOn(metric -> metric.path("scope").asString("").equals("released-example"))
+                .extracting(metric -> metric.path("name").asString("") + " "
+                        + metric.path("better").asString(""))
                 .contains("takeovers unknown");
     }
 

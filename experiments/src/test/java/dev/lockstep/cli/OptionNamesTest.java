@@ -3,7 +3,6 @@ package dev.lockstep.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.LockstepMapper;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
@@ -20,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
+import tools.jackson.databind.JsonNode;
 
 /** An option has the same names in every command. */
 class OptionNamesTest {
@@ -76,7 +76,7 @@ class OptionNamesTest {
     void aRangeOfSeedsIsTheSameAsTrials() {
         assertThat(json("run echo-test --seeds 3..5 --jobs 1").path("fingerprint"))
                 .isEqualTo(json("run echo-test --seed 3 --trials 3").path("fingerprint"));
-        assertThat(json("run echo-test --seeds 7..7").path("seed").asLong()).isEqualTo(7);
+        assertThat(json("run echo-test --seeds 7..7").path("seed").asLong(0)).isEqualTo(7);
     }
 
     @ParameterizedTest
@@ -98,13 +98,13 @@ class OptionNamesTest {
 
         assertThat(output).contains(", seeds 9,1,4..5\n", "in 4 of 4 runs");
         JsonNode listed = json("run echo-test --seeds 3,4,9");
-        assertThat(listed.path("seeds").asText()).isEqualTo("3,4,9");
-        assertThat(3 * listed.at("/cells/0/measures/operationsSucceeded/mean").asDouble())
+        assertThat(listed.path("seeds").asString("")).isEqualTo("3,4,9");
+        assertThat(3 * listed.at("/cells/0/measures/operationsSucceeded/mean").asDouble(0))
                 .isCloseTo(
                         Stream.of(3, 4, 9)
                                 .mapToDouble(seed -> json("run echo-test --seed " + seed)
                                         .at("/operations/succeeded")
-                                        .asDouble())
+                                        .asDouble(0))
                                 .sum(),
                         within(1e-6));
         assertThat(listed.path("fingerprint"))

@@ -2,8 +2,6 @@ package dev.lockstep.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.bench.BenchSuite;
 import dev.lockstep.data.LockstepMapper;
 import java.io.ByteArrayOutputStream;
@@ -16,6 +14,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Scenarios, suites and capsules name tables that lie beside them, while the working folder is another one. */
 class TablesBesideTest {
@@ -41,9 +41,9 @@ class TablesBesideTest {
         Output output = execute("run", folder + "/s.yaml", "--json");
         assertThat(output.err).isEmpty();
         JsonNode result = LockstepMapper.json().readTree(output.out);
-        assertThat(result.at("/operations/invoked").intValue()).isEqualTo(2);
+        assertThat(result.at("/operations/invoked").intValue(0)).isEqualTo(2);
         assertThat(result.get("notes"))
-                .extracting(JsonNode::textValue)
+                .extracting(JsonNode::stringValue)
                 .containsExactly(
                         "the measurements have values without a unit: assuming round-trip times in milliseconds",
                         "the measurements have no round-trip time within berlin, madrid: assuming 1 ms",
@@ -123,7 +123,7 @@ class TablesBesideTest {
             capsule = files.findFirst().orElseThrow();
         }
         ObjectNode tree = (ObjectNode) LockstepMapper.json().readTree(Files.readString(capsule));
-        assertThat(tree.at("/scenario/workload/trace/csv").textValue()).startsWith("at_s,kind,key\n0.1,put,a\n");
+        assertThat(tree.at("/scenario/workload/trace/csv").stringValue(null)).startsWith("at_s,kind,key\n0.1,put,a\n");
         ((ObjectNode) tree.at("/scenario/workload/trace")).put("csv", "trace.csv");
         write("edited.json", LockstepMapper.json().write(tree));
         assertThat(execute("replay", folder + "/edited.json").out).contains("reproduced: ");

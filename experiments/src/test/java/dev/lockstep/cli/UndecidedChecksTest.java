@@ -2,7 +2,6 @@ package dev.lockstep.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.LockstepMapper;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -16,6 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Wherever a run is judged, a check that came to no answer is named, and not counted as one that held. */
 @Tag("ci")
@@ -58,9 +58,10 @@ class UndecidedChecksTest {
                 .contains(TEXT, VERDICT + "never-marked")
                 .doesNotContain("all checks held");
         assertThat(json.path("undecided")).hasSize(1);
-        assertThat(json.path("undecided").get(0).path("about").textValue()).isEqualTo("key 7");
-        assertThat(json.path("verdicts").path("never-marked").textValue()).isEqualTo("UNDECIDED");
-        assertThat(json.path("verdicts").path("progress").textValue()).isEqualTo("HELD");
+        assertThat(json.path("undecided").get(0).path("about").stringValue(null))
+                .isEqualTo("key 7");
+        assertThat(json.path("verdicts").path("never-marked").stringValue(null)).isEqualTo("UNDECIDED");
+        assertThat(json.path("verdicts").path("progress").stringValue(null)).isEqualTo("HELD");
     }
 
     @Test
@@ -160,7 +161,7 @@ class UndecidedChecksTest {
         assertThat(text.out)
                 .contains("seed 1: " + TEXT, "; the same in 2 more\n")
                 .endsWith(VERDICT + "some checks in 3 of 3 runs\n");
-        assertThat(json.path("undecided").intValue()).isEqualTo(3);
+        assertThat(json.path("undecided").intValue(0)).isEqualTo(3);
         assertThat(json.path("undecidedRuns")).hasSize(3);
     }
 
@@ -176,8 +177,8 @@ class UndecidedChecksTest {
                 .contains("undecided", "options.bug=UNDECIDED, seed 1: " + TEXT, "; the same in 1 more\n")
                 .endsWith(VERDICT + "some checks in 2 of 4 runs\n");
         assertThat(Files.readString(sweep.resolve("runs.csv"))).contains(",undecided,", ",never-marked,");
-        assertThat(json.path("undecided").intValue()).isEqualTo(2);
-        assertThat(json.path("cells").get(1).path("undecided").intValue()).isEqualTo(2);
+        assertThat(json.path("undecided").intValue(0)).isEqualTo(2);
+        assertThat(json.path("cells").get(1).path("undecided").intValue(0)).isEqualTo(2);
     }
 
     @Test
@@ -190,7 +191,7 @@ class UndecidedChecksTest {
         assertThat(LockstepMapper.json()
                         .readTree(execute("compare", "--stored", sweep, sweep, "--json").out)
                         .path("undecided")
-                        .intValue())
+                        .intValue(0))
                 .isEqualTo(4);
     }
 
@@ -216,13 +217,13 @@ class UndecidedChecksTest {
                     .containsPattern(VERDICT + "some checks in (\\d+) of \\1 runs");
             assertThat(Files.readString(page)).contains(TEXT);
             JsonNode json = LockstepMapper.json().readTree(execute(with(words, "--json")).out);
-            assertThat(json.path("undecided").intValue()).isPositive();
+            assertThat(json.path("undecided").intValue(0)).isPositive();
             assertThat(json.path("undecidedRuns")
                             .get(0)
                             .path("checks")
                             .get(0)
                             .path("about")
-                            .textValue())
+                            .stringValue(null))
                     .isEqualTo("key 7");
         }
     }
@@ -234,7 +235,7 @@ class UndecidedChecksTest {
 
         assertThat(execute("history").out).contains(" 1 undecided ", " passed ");
         JsonNode sessions = LockstepMapper.json().readTree(execute("history", "--json").out);
-        String first = sessions.findValuesAsText("session").get(1);
+        String first = sessions.findValuesAsString("session").get(1);
         assertThat(execute("history", "show", first).out).contains("UNDECIDED: " + TEXT);
         assertThat(execute("history", "export", "--format", "csv").out).contains("undecidedChecks");
     }

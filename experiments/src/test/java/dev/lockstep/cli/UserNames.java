@@ -1,6 +1,5 @@
 package dev.lockstep.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.scenario.CatalogEntry;
@@ -18,6 +17,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
+import tools.jackson.databind.JsonNode;
 
 /** What users write and read beside Java, one name a line: commands and options, fields of scenarios, fields of results. */
 final class UserNames {
@@ -95,13 +95,13 @@ final class UserNames {
     }
 
     private void addSchema(String path, JsonNode schema) {
-        if (schema.has("type") && !schema.path("type").asText().equals("null")) {
-            lines.add(path + ": " + schema.path("type").asText());
+        if (schema.has("type") && !schema.path("type").asString("").equals("null")) {
+            lines.add(path + ": " + schema.path("type").asString(""));
         }
         if (schema.has("$ref")) {
-            lines.add(path + ": " + schema.path("$ref").asText().replace("#/$defs/", ""));
+            lines.add(path + ": " + schema.path("$ref").asString("").replace("#/$defs/", ""));
         }
-        schema.path("enum").forEach(word -> lines.add(path + " = " + word.asText()));
+        schema.path("enum").forEach(word -> lines.add(path + " = " + word.asString("")));
         schema.path("properties")
                 .properties()
                 .forEach(field -> addSchema(path + "." + field.getKey(), field.getValue()));

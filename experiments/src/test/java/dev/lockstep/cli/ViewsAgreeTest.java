@@ -3,10 +3,6 @@ package dev.lockstep.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.dataformat.csv.CsvMapper;
-import com.fasterxml.jackson.dataformat.csv.CsvSchema;
 import com.google.common.base.Splitter;
 import com.google.common.collect.Streams;
 import com.google.common.html.HtmlEscapers;
@@ -41,6 +37,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.dataformat.csv.CsvMapper;
+import tools.jackson.dataformat.csv.CsvSchema;
 
 /** Runs each study with passing, failing and absent values, and finds the tables of its JSON in every other view, also in {@code serve}. */
 @Tag("ci")
@@ -98,8 +98,8 @@ class ViewsAgreeTest {
     void aStudyHasTheSameNumbersAndMarksInEveryView(String command, String status, String marks) throws IOException {
         JsonNode json = assertViewsAgree(command, true);
 
-        assertThat(json.get("status").textValue()).isEqualTo(status);
-        assertThat(json.get("tables").findValuesAsText("verdict").stream()
+        assertThat(json.get("status").stringValue(null)).isEqualTo(status);
+        assertThat(json.get("tables").findValuesAsString("verdict").stream()
                         .filter(mark -> !mark.isEmpty())
                         .distinct())
                 .containsExactlyInAnyOrderElementsOf(
@@ -111,12 +111,13 @@ class ViewsAgreeTest {
         run("baseline save DIR/b.json DIR/s.yaml --seeds 3 --set nodes=3,4");
         JsonNode json = assertViewsAgree("baseline compare DIR/b.json --set network.topology.mesh.delay=20ms", true);
 
-        assertThat(json.at("/tables/changes/rows/0/values/remark").textValue()).isEqualTo("WORSE");
-        assertThat(json.at("/tables/changes/rows/0/values/change/value").doubleValue())
+        assertThat(json.at("/tables/changes/rows/0/values/remark").stringValue(null))
+                .isEqualTo("WORSE");
+        assertThat(json.at("/tables/changes/rows/0/values/change/value").doubleValue(0))
                 .isCloseTo(100, within(2.0));
         assertThat(assertViewsAgree("baseline compare DIR/b.json --set options.bug=REPLICA", true)
                         .at("/tables/changes/rows/0/verdict")
-                        .textValue())
+                        .stringValue(null))
                 .isEqualTo("FAILED");
     }
 
@@ -130,7 +131,7 @@ class ViewsAgreeTest {
     void soHasAStudyOfRealCosts(String command) throws IOException {
         JsonNode json = assertViewsAgree(command, false);
 
-        assertThat(json.get("tables").findValuesAsText("host").contains("simulation"))
+        assertThat(json.get("tables").findValuesAsString("host").contains("simulation"))
                 .isEqualTo(read("r.csv").contains("\nsimulation,"))
                 .isEqualTo(command.startsWith("real"));
     }
@@ -144,17 +145,17 @@ class ViewsAgreeTest {
                         + " --json --report DIR/r.md --report DIR/r.html --report DIR/r.csv --report DIR/r.tex"
                         + (isRecorded ? " --history DIR/history.duckdb" : "")));
         if (isRecorded) {
-            assertServed(read("r.html"), json.get("status").textValue());
+            assertServed(read("r.html"), json.get("status").stringValue(null));
         }
         List<String> text = repeats ? run(again + " --verbose").lines().toList() : List.of();
         List<Map<String, String>> markdown = markdownRows(read("r.md"));
         String html = read("r.html");
 
-        assertThat(json.fieldNames()).toIterable().contains("status", "verdicts", "checks", "notes", "tables");
+        assertThat(json.propertyNames()).contains("status", "verdicts", "checks", "notes", "tables");
         assertThat(json.get("tables").findValues("values")).isNotEmpty();
         json.get("verdicts")
                 .forEach(verdict ->
-                        assertThat(html).contains(HtmlEscapers.htmlEscaper().escape(verdict.textValue())));
+                        assertThat(html).contains(HtmlEscapers.htmlEscaper().escape(verdict.stringValue(null))));
         assertThat(text).filteredOn(line -> line.startsWith("─")).allMatch(rule -> rule.length() <= 100);
         for (Map.Entry<String, JsonNode> table : json.get("tables").properties()) {
             if (!UNLISTED.contains(table.getKey())) {
@@ -186,7 +187,7 @@ class ViewsAgreeTest {
                 new LabServer.Settings("127.0.0.1", 0, new HistoryFiles(folder.resolve("history.duckdb")), 1, null);
         try (LabServer server = new LabServer(settings, List.of(), Map.of(), _ -> {})) {
             JsonNode list = LockstepMapper.json().readTree(get(server, "/api/sessions?"));
-            String session = list.at("/sessions/0/session").textValue();
+            String session = list.at("/sessions/0/session").stringValue(null);
             String served = get(server, "/report?session=" + session + "&");
 
             assertThat(content(served))
@@ -194,7 +195,7 @@ class ViewsAgreeTest {
                             .map(ViewsAgreeTest::withoutLocalPaths)
                             .collect(Collectors.joining("\n", "", "\n"))))
                     .doesNotContain(" -cp ");
-            assertThat(list.get("verdicts").get(session).get("tone").textValue())
+            assertThat(list.get("verdicts").get(session).get("tone").stringValue(null))
                     .isEqualTo(status.equals("PASSED") ? "GOOD" : status.equals("FAILED") ? "BAD" : "WARNING");
         }
     }
@@ -218,17 +219,17 @@ class ViewsAgreeTest {
         List<Map<String, String>> candidates = markdown.stream()
                 .filter(shown -> row.get("labels").properties().stream()
                         .allMatch(label -> label.getValue()
-                                .textValue()
+                                .stringValue(null)
                                 .equals(shown.get(label.getKey().replace("offered", "offered (op/s)")))))
                 .toList();
         List<String> cells = new ArrayList<>();
         for (JsonNode column : table.get("columns")) {
-            JsonNode value = row.get("values").path(column.get("name").textValue());
-            cells.add(find(candidates, column.get("title").textValue(), cell -> shows(cell, value), row));
+            JsonNode value = row.get("values").path(column.get("name").stringValue(null));
+            cells.add(find(candidates, column.get("title").stringValue(null), cell -> shows(cell, value), row));
         }
         for (String mark : List.of("verdict", "caveat")) {
-            if (!row.get(mark).textValue().isEmpty()) {
-                cells.add(find(candidates, mark, row.get(mark).textValue()::equals, row));
+            if (!row.get(mark).stringValue(null).isEmpty()) {
+                cells.add(find(candidates, mark, row.get(mark).stringValue(null)::equals, row));
             }
         }
         return cells;
@@ -246,22 +247,22 @@ class ViewsAgreeTest {
     /** Returns whether a cell is a value of the JSON, rounded to the digits that it has, with the same interval and mark. */
     private static boolean shows(String cell, JsonNode value) {
         if (value.has("remark")) {
-            String suffix = " (" + value.get("remark").textValue() + ")";
+            String suffix = " (" + value.get("remark").stringValue(null) + ")";
             return cell.endsWith(suffix) && shows(cell.replace(suffix, ""), withoutRemark(value));
         }
         Matcher number = NUMBER.matcher(cell);
         if (!value.isObject() || !number.matches()) {
-            return cell.equals(value.isMissingNode() ? "–" : value.asText().strip());
+            return cell.equals(value.isMissingNode() ? "–" : value.asString("").strip());
         }
         String mark = number.group(6) != null
                 ? "unreliable"
                 : number.group(1) == null ? "" : number.group(1).equals("above ") ? "lowerBound" : "upperBound";
-        double mean = value.get("value").doubleValue();
-        return mark.equals(value.path("mark").asText())
+        double mean = value.get("value").doubleValue(0);
+        return mark.equals(value.path("mark").asString(""))
                 && isRounded(number.group(2), mean)
-                && isRounded(number.group(3), value.path("high95").doubleValue() - mean)
-                && isRounded(number.group(4), value.path("low95").doubleValue())
-                && isRounded(number.group(5), value.path("high95").doubleValue());
+                && isRounded(number.group(3), value.path("high95").doubleValue(0) - mean)
+                && isRounded(number.group(4), value.path("low95").doubleValue(0))
+                && isRounded(number.group(5), value.path("high95").doubleValue(0));
     }
 
     private static JsonNode withoutRemark(JsonNode value) {
@@ -302,23 +303,23 @@ class ViewsAgreeTest {
     private static boolean hasLabels(Map<String, String> line, JsonNode labels) {
         return labels.properties().stream()
                 .allMatch(label -> label.getValue()
-                        .textValue()
+                        .stringValue(null)
                         .equals(line.get(label.getKey().equals("case") ? "arm" : label.getKey())));
     }
 
     private static void assertLine(Map<String, String> line, JsonNode table, JsonNode row, String latex) {
-        if (!row.get("verdict").textValue().isEmpty()) {
-            assertThat(line).containsEntry("verdict", row.get("verdict").textValue());
+        if (!row.get("verdict").stringValue(null).isEmpty()) {
+            assertThat(line).containsEntry("verdict", row.get("verdict").stringValue(null));
         }
         for (JsonNode column : table.get("columns")) {
-            String name = column.get("name").textValue();
+            String name = column.get("name").stringValue(null);
             JsonNode value = row.get("values").path(name);
             if (line.containsKey(name + "Mark")) {
                 assertThat(Doubles.tryParse(line.getOrDefault(name, "")))
                         .as(name)
                         .isEqualTo(
-                                value.has("value") ? (Double) value.get("value").doubleValue() : null);
-                assertThat(line).containsEntry(name + "Mark", value.path("mark").asText());
+                                value.has("value") ? (Double) value.get("value").doubleValue(0) : null);
+                assertThat(line).containsEntry(name + "Mark", value.path("mark").asString(""));
                 assertThat(Splitter.onPattern("\n| & | \\\\\\\\")
                                 .splitToList(latex.replace("$\\pm$", "±").replace("--", "–")))
                         .anyMatch(cell -> shows(cell, withoutRemark(value)));

@@ -414,7 +414,7 @@ class WatchTest {
 
     private List<String> field(String name) {
         return results().stream()
-                .map(line -> LockstepMapper.json().readTree(line).get(name).asText())
+                .map(line -> LockstepMapper.json().readTree(line).get(name).asString(""))
                 .toList();
     }
 
@@ -427,7 +427,7 @@ class WatchTest {
         return LockstepMapper.json()
                 .readTree(json.toString(UTF_8))
                 .get("fingerprint")
-                .asText();
+                .asString("");
     }
 
     /** Returns the files of a renamed copy of a protocol, in which one metric has the given name of nine letters. */

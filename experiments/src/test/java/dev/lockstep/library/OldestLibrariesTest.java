@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Splitter;
+import com.google.common.base.Strings;
 import com.google.common.reflect.ClassPath;
 import dev.lockstep.cli.Lockstep;
 import dev.lockstep.scenario.Scenario;
@@ -45,9 +45,9 @@ class OldestLibrariesTest {
     @TempDir
     private Path directory;
 
-    /** Refers to a method of Jackson 2.19. */
+    /** Refers to a method of Guava 25.1. */
     static final class Planted {
-        final Function<JsonNode, ?> values = JsonNode::valueStream;
+        final Function<String, ?> format = text -> Strings.lenientFormat(text);
     }
 
     @Test
@@ -96,8 +96,8 @@ class OldestLibrariesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "com.fasterxml.jackson.core, jackson-core, 2.16.2, 2.17",
-        "com.fasterxml.jackson.core, jackson-databind, 2.9.10.8, 2.17",
+        "tools.jackson.core, jackson-core, 3.0.4, 3.1",
+        "com.fasterxml.jackson.core, jackson-annotations, 2.9.10.8, 2.21",
         "com.google.guava, guava, 20.0, 21.0",
         "org.yaml, snakeyaml, 1.30, 1.33"
     })

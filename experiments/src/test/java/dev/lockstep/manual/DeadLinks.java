@@ -2,8 +2,6 @@ package dev.lockstep.manual;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +12,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Finds references to missing files and headings: the links in Markdown and notebooks, and paths into the manual elsewhere. */
 final class DeadLinks {
@@ -98,10 +98,10 @@ final class DeadLinks {
     private static Page markdownCells(Path notebook) throws IOException {
         List<String> lines = new ArrayList<>();
         for (JsonNode cell : new ObjectMapper().readTree(notebook.toFile()).path("cells")) {
-            if (cell.path("cell_type").asText().equals("markdown")) {
+            if (cell.path("cell_type").asString("").equals("markdown")) {
                 JsonNode source = cell.path("source");
-                lines.addAll(source.asText().lines().toList()); // Jupyter allows one string instead of a list
-                source.forEach(line -> lines.add(line.asText().stripTrailing()));
+                lines.addAll(source.asString("").lines().toList()); // Jupyter allows one string instead of a list
+                source.forEach(line -> lines.add(line.asString("").stripTrailing()));
             }
         }
         return new Page(notebook, lines);

@@ -2,7 +2,6 @@ package dev.lockstep.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.lockstep.experiment.CostFit;
 import dev.lockstep.scenario.Scenario;
 import java.io.File;
@@ -22,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.ObjectMapper;
 
 /** Compiles and runs the manual's Java samples in a JVM that has neither the command line nor DuckDB. */
 @Tag("slow")
@@ -167,7 +167,7 @@ class JavaSamplesTest {
         new ObjectMapper()
                 .readTree(new File("../notebooks/cost-of-agreement.ipynb"))
                 .findValues("text")
-                .forEach(lines -> lines.forEach(line -> stored.append(line.asText())));
+                .forEach(lines -> lines.forEach(line -> stored.append(line.asString(""))));
 
         assertThat(blocks(page, "java"))
                 .isNotEmpty()

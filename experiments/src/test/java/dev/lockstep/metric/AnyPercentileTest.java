@@ -3,8 +3,6 @@ package dev.lockstep.metric;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.cli.Verbose;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.experiment.Experiment;
@@ -35,6 +33,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A percentile that is named freely follows the rules of the fixed ones, and works wherever they do. */
 class AnyPercentileTest {
@@ -197,7 +197,7 @@ class AnyPercentileTest {
 
         assertThat(output).startsWith("0");
         assertThat(tables.findValues(P995.name()))
-                .anyMatch(cell -> cell.path("value").asDouble() > 0);
+                .anyMatch(cell -> cell.path("value").asDouble(0) > 0);
     }
 
     private static String execute(String command) {

@@ -1,17 +1,17 @@
 package dev.lockstep.notebook;
 
-import com.fasterxml.jackson.core.util.DefaultIndenter;
-import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
-import com.fasterxml.jackson.core.util.Separators;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import tools.jackson.core.util.DefaultIndenter;
+import tools.jackson.core.util.DefaultPrettyPrinter;
+import tools.jackson.core.util.Separators;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A Jupyter notebook in format 4: cells with text or code, and the outputs of the code. */
 record Notebook(Path file, JsonNode root) {
@@ -35,19 +35,19 @@ record Notebook(Path file, JsonNode root) {
     void write() throws IOException {
         var indenter = new DefaultIndenter(" ", "\n");
         Separators separators = Separators.createDefaultInstance()
-                .withObjectFieldValueSpacing(Separators.Spacing.AFTER)
+                .withObjectNameValueSpacing(Separators.Spacing.AFTER)
                 .withObjectEmptySeparator("")
                 .withArrayEmptySeparator("");
         var layout = new DefaultPrettyPrinter(separators)
                 .withObjectIndenter(indenter)
                 .withArrayIndenter(indenter);
-        Files.writeString(file, new ObjectMapper().writer(layout).writeValueAsString(root) + "\n");
+        Files.writeString(file, new ObjectMapper().writer().with(layout).writeValueAsString(root) + "\n");
     }
 
     List<ObjectNode> codeCells() {
         List<ObjectNode> cells = new ArrayList<>();
         for (JsonNode cell : root.get("cells")) {
-            if (cell.get("cell_type").textValue().equals("code")) {
+            if (cell.get("cell_type").stringValue(null).equals("code")) {
                 cells.add((ObjectNode) cell);
             }
         }
@@ -56,8 +56,8 @@ record Notebook(Path file, JsonNode root) {
 
     /** Reads a multi-line field, which is either a string or a list of lines. */
     static String text(JsonNode field) {
-        StringBuilder text = new StringBuilder(field.asText());
-        field.forEach(line -> text.append(line.asText()));
+        StringBuilder text = new StringBuilder(field.asString(""));
+        field.forEach(line -> text.append(line.asString("")));
         return text.toString();
     }
 }

@@ -1,12 +1,12 @@
 package dev.lockstep.notebook;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Base64;
 import java.util.List;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** One output of a cell, as a notebook stores it. */
 record Output(JsonNode json) {
@@ -43,7 +43,7 @@ record Output(JsonNode json) {
     }
 
     private String content() {
-        if (json.path("name").asText().equals("stdout")) {
+        if (json.path("name").asString("").equals("stdout")) {
             return Notebook.text(json.get("text"));
         }
         if (!json.has("data")) {

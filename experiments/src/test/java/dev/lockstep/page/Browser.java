@@ -2,13 +2,9 @@ package dev.lockstep.page;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.WebSocket;
@@ -26,6 +22,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A headless Chromium that is spoken to in its DevTools protocol: it opens a page at any width and in either colour scheme,
@@ -117,7 +117,7 @@ public final class Browser implements AutoCloseable {
 
     /** Clicks the link that an expression returns, and waits until its page is loaded. */
     public void follow(String link) throws InterruptedException {
-        events.removeIf(event -> event.path("method").asText().equals("Page.loadEventFired"));
+        events.removeIf(event -> event.path("method").asString("").equals("Page.loadEventFired"));
         evaluate(link + ".click()");
         await("Page.loadEventFired");
     }
@@ -153,10 +153,10 @@ public final class Browser implements AutoCloseable {
                 events.add(next());
             }
             JsonNode event = events.get(seen++);
-            if (event.path("method").asText().equals("Browser.downloadProgress")
-                    && event.at("/params/state").asText().equals("completed")) {
-                return directory.resolve(event.at("/params/guid").asText());
-            } else if (event.path("method").asText().equals("Runtime.exceptionThrown")) {
+            if (event.path("method").asString("").equals("Browser.downloadProgress")
+                    && event.at("/params/state").asString("").equals("completed")) {
+                return directory.resolve(event.at("/params/guid").asString(""));
+            } else if (event.path("method").asString("").equals("Runtime.exceptionThrown")) {
                 throw new IllegalStateException(event.toString());
             }
         }
@@ -171,7 +171,7 @@ public final class Browser implements AutoCloseable {
     public List<String> complaints() {
         return events.stream()
                 .filter(event -> List.of("Runtime.consoleAPICalled", "Runtime.exceptionThrown", "Log.entryAdded")
-                        .contains(event.get("method").asText()))
+                        .contains(event.get("method").asString("")))
                 .map(JsonNode::toString)
                 .toList();
     }
@@ -179,8 +179,8 @@ public final class Browser implements AutoCloseable {
     /** What the page has asked for since it was opened, itself included. */
     public List<String> requests() {
         return events.stream()
-                .filter(event -> event.get("method").asText().equals("Network.requestWillBeSent"))
-                .map(event -> event.at("/params/request/url").asText())
+                .filter(event -> event.get("method").asString("").equals("Network.requestWillBeSent"))
+                .map(event -> event.at("/params/request/url").asString(""))
                 .toList();
     }
 
@@ -211,11 +211,11 @@ public final class Browser implements AutoCloseable {
     private String attach() throws InterruptedException {
         JsonNode targets = call("Target.getTargets", Map.of()).get("targetInfos");
         for (JsonNode target : targets) {
-            if (target.get("type").asText().equals("page")) {
-                String id = target.get("targetId").asText();
+            if (target.get("type").asString("").equals("page")) {
+                String id = target.get("targetId").asString("");
                 return call("Target.attachToTarget", Map.of("targetId", id, "flatten", true))
                         .get("sessionId")
-                        .asText();
+                        .asString("");
             }
         }
         throw new IllegalStateException("no page in " + targets);
@@ -230,7 +230,7 @@ public final class Browser implements AutoCloseable {
         }
         socket.sendText(request.toString(), true).join();
         JsonNode answer = next();
-        while (answer.path("id").asInt() != id) {
+        while (answer.path("id").asInt(0) != id) {
             events.add(answer);
             answer = next();
         }
@@ -241,7 +241,7 @@ public final class Browser implements AutoCloseable {
     }
 
     private void await(String event) throws InterruptedException {
-        while (events.stream().noneMatch(one -> one.path("method").asText().equals(event))) {
+        while (events.stream().noneMatch(one -> one.path("method").asString("").equals(event))) {
             events.add(next());
         }
     }
@@ -270,8 +270,8 @@ public final class Browser implements AutoCloseable {
             if (isLast) {
                 try {
                     messages.add(JSON.readTree(parts.toString()));
-                } catch (IOException e) {
-                    throw new UncheckedIOException(e);
+                } catch (JacksonException e) {
+                    throw new IllegalStateException(e);
                 }
                 parts.setLength(0);
             }

@@ -97,15 +97,15 @@ class BrowserTest {
                 written(new Page("Zero", "", List.of(Section.of("Chart", new Multiples("", charts))))), 1280, false);
         String shapes = "[...document.querySelectorAll('.plot [stroke-width=\"1.5\"]')]";
         assertThat(reader.evaluate(shapes + ".filter(one => one.getAttribute('d').split('L').length === 3).length")
-                        .asInt())
+                        .asInt(0))
                 .as("arrows")
                 .isEqualTo(4);
         assertThat(reader.evaluate("Math.max(..." + shapes + ".map(one => one.getBBox().height))")
-                        .asInt())
+                        .asInt(0))
                 .as("the tallest interval, in pixels")
                 .isBetween(30, 200);
         assertThat(reader.evaluate("document.querySelector('.axis-note').textContent")
-                        .asText())
+                        .asString(""))
                 .contains("towards zero");
     }
 
@@ -116,7 +116,7 @@ class BrowserTest {
 
         String styles = "[...document.querySelectorAll('.plot [clip-path] [stroke-width=\"1.8\"]')]"
                 + ".map(line => line.getAttribute('stroke') + (line.hasAttribute('stroke-dasharray') ? '-' : '')).join()";
-        assertThat(reader.evaluate(styles).asText()).isEqualTo("#0072B2,#D55E00,#D55E00-,#D55E00");
+        assertThat(reader.evaluate(styles).asString("")).isEqualTo("#0072B2,#D55E00,#D55E00-,#D55E00");
     }
 
     @Test
@@ -125,7 +125,7 @@ class BrowserTest {
 
         String labels = "[...document.querySelectorAll('svg text')].map(text => Number(text.textContent))"
                 + ".filter(Boolean).sort((a, b) => a - b).join()";
-        assertThat(reader.evaluate(labels).asText()).isEqualTo("1,2,5,100,200,500");
+        assertThat(reader.evaluate(labels).asString("")).isEqualTo("1,2,5,100,200,500");
     }
 
     @Test
@@ -155,7 +155,7 @@ class BrowserTest {
                 "[...document.querySelectorAll('#part-1 > .scroll')].map(box => box.scrollWidth - box.clientWidth)";
         assertThat(open(page, 1280, false).evaluate(hidden))
                 .hasSizeGreaterThan(1)
-                .allMatch(pixels -> pixels.asInt() == 0);
+                .allMatch(pixels -> pixels.asInt(0) == 0);
     }
 
     private static Chart lines(String... names) {
@@ -201,10 +201,10 @@ class BrowserTest {
     void chartsFollowTheColourScheme() throws IOException, InterruptedException {
         Browser reader = open(written(Pages.everything()), 1280, false);
         String first = "document.querySelector('.plot svg').outerHTML";
-        String light = reader.evaluate(first).asText();
+        String light = reader.evaluate(first).asString("");
         reader.look(true);
         reader.evaluate("new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)))");
-        String dark = reader.evaluate(first).asText();
+        String dark = reader.evaluate(first).asString("");
         assertThat(light).contains("#0072B2").doesNotContain("#56B4E9");
         assertThat(dark).contains("#56B4E9").doesNotContain("#0072B2");
     }
@@ -215,7 +215,7 @@ class BrowserTest {
         String html = Files.readString(page);
         Files.writeString(page, html.replace("</main>", "<script>document.title = 'foreign'</script></main>"));
         Browser reader = open(page, 1280, false);
-        assertThat(reader.evaluate("document.title").asText()).isEqualTo("Everything");
+        assertThat(reader.evaluate("document.title").asString("")).isEqualTo("Everything");
         assertThat(reader.complaints()).hasSize(1).first().asString().contains("Content Security Policy");
     }
 
@@ -225,13 +225,13 @@ class BrowserTest {
         Files.writeString(page, Files.readString(page).replace("\"bands\":[{", "\"bands\":[null,{"));
         Browser reader = open(page, 1280, false);
         assertThat(reader.evaluate("document.querySelector('.plot').textContent")
-                        .asText())
+                        .asString(""))
                 .startsWith("This chart could not be drawn");
         assertThat(reader.evaluate("document.querySelector('figure details').open")
-                        .asBoolean())
+                        .asBoolean(false))
                 .isTrue();
         assertThat(reader.evaluate("document.documentElement.dataset.chartsDrawn")
-                        .asInt())
+                        .asInt(0))
                 .isEqualTo(8);
     }
 
@@ -239,7 +239,7 @@ class BrowserTest {
     void everyKindOfChartIsSavedForPaperFromADarkPhone() throws Exception {
         Browser reader = open(written(Pages.everything()), 360, true);
         int charts =
-                reader.evaluate("document.querySelectorAll('.plot').length").asInt();
+                reader.evaluate("document.querySelectorAll('.plot').length").asInt(0);
         assertThat(charts).isPositive();
         // Chromium drops downloads that come in a burst, so this test reads the blobs
         reader.evaluate(
@@ -247,7 +247,7 @@ class BrowserTest {
         for (int chart = 0; chart < charts; chart++) {
             String click = "document.querySelectorAll('.save button')[" + 2 * chart + "].click(); saved.text()";
             Path svg = Files.writeString(
-                    folder.resolve("chart.svg"), reader.evaluate(click).asText());
+                    folder.resolve("chart.svg"), reader.evaluate(click).asString(""));
             assertThat(svgText(svg)).isNotBlank();
             assertThat(Files.readString(svg))
                     .contains("viewBox=\"0 0 640 ", "<path")
@@ -324,19 +324,19 @@ class BrowserTest {
         for (int width : new int[] {1280, 360}) {
             Browser reader = open(page, width, width == 360);
             int charts =
-                    reader.evaluate("document.querySelectorAll('.plot').length").asInt();
+                    reader.evaluate("document.querySelectorAll('.plot').length").asInt(0);
             assertThat(charts).isPositive();
             assertThat(reader.evaluate("document.documentElement.dataset.chartsDrawn")
-                            .asInt())
+                            .asInt(0))
                     .isEqualTo(charts);
             assertThat(reader.evaluate("[...document.querySelectorAll('.plot')]"
                                     + ".filter(plot => plot.querySelectorAll('svg path').length > 3).length")
-                            .asInt())
+                            .asInt(0))
                     .as("charts with lines in them")
                     .isEqualTo(charts);
             assertThat(reader.complaints()).isEmpty();
             assertThat(reader.requests()).containsExactly(page.toUri().toString());
-            assertThat(reader.evaluate("document.documentElement.scrollWidth").asInt())
+            assertThat(reader.evaluate("document.documentElement.scrollWidth").asInt(0))
                     .isEqualTo(width);
             reader.evaluate("document.querySelector('.plot').scrollIntoView()");
             requireColours(reader.screenshot(), width);

@@ -101,7 +101,7 @@ class FigureOracleTest {
                 PageFile.write(new Page("Oracle", "", List.of(Section.of("Chart", chart))), page);
                 browser.open(page, 1280, false);
                 browser.evaluate(useFont);
-                String expected = browser.evaluate(SAVE).asText();
+                String expected = browser.evaluate(SAVE).asString("");
 
                 assertAlike(chart.title(), Figures.svg(chart, List.of(), List.of(), WIDTH_IN_BROWSER), expected);
                 assertThat(browser.complaints()).isEmpty();

@@ -106,7 +106,7 @@ class RunPageTest {
         browser.evaluate(input("#fields", "extras"));
         assertThat(text("#steps")).contains(ForgetfulLog.MARKUP);
         assertThat(text("#state")).contains(ForgetfulLog.MARKUP).doesNotContain("nextSlot");
-        assertThat(browser.evaluate("document.images.length").asInt()).isZero();
+        assertThat(browser.evaluate("document.images.length").asInt(0)).isZero();
     }
 
     @Test
@@ -119,7 +119,7 @@ class RunPageTest {
         open(passing, 360);
         assertThat(text(".step")).contains("becomes leader", "commits it");
         assertThat(text("#state")).contains("leader", "commitIndex");
-        assertThat(browser.evaluate("document.documentElement.scrollWidth").asInt())
+        assertThat(browser.evaluate("document.documentElement.scrollWidth").asInt(0))
                 .isEqualTo(360);
         browser.evaluate(element("[aria-controls=timeline]") + ".click()");
         // reads a copy, because Chromium logs a warning when a canvas is read repeatedly
@@ -138,7 +138,7 @@ class RunPageTest {
     private static int select(String script) throws InterruptedException {
         browser.evaluate("delete document.documentElement.dataset.selected;" + script);
         await("document.documentElement.dataset.selected");
-        return browser.evaluate("document.documentElement.dataset.selected").asInt();
+        return browser.evaluate("document.documentElement.dataset.selected").asInt(0);
     }
 
     private static void await(String condition) throws InterruptedException {
@@ -149,7 +149,7 @@ class RunPageTest {
     private static String text(String selector) throws InterruptedException {
         return browser.evaluate(
                         "[...document.querySelectorAll(\"" + selector + "\")].map(one => one.textContent).join('|')")
-                .asText();
+                .asString("");
     }
 
     private static String logOf(int node) {

@@ -2,7 +2,6 @@ package dev.lockstep.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
@@ -16,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** The first screen of a stale read has its cause, for each built-in protocol. */
 @Tag("browser")
@@ -47,28 +47,28 @@ class StaleReadPageTest {
                 browser.open(page, width, false);
                 await(browser, "document.documentElement.dataset.drawn");
                 assertThat(browser.evaluate("cause.getBoundingClientRect().bottom < innerHeight")
-                                .asBoolean())
+                                .asBoolean(false))
                         .isTrue();
                 assertThat(browser.evaluate("document.documentElement.scrollWidth")
-                                .asInt())
+                                .asInt(0))
                         .isEqualTo(width);
             }
             Matcher cause = Pattern.compile(
                             "Stale read: get (k\\d+) .* missed put \\1 .* came from node \\d.* had reached node \\d.*")
-                    .matcher(browser.evaluate("cause.textContent").asText());
+                    .matcher(browser.evaluate("cause.textContent").asString(""));
             assertThat(cause.matches())
-                    .as(browser.evaluate("cause.textContent").asText())
+                    .as(browser.evaluate("cause.textContent").asString(""))
                     .isTrue();
-            assertThat(browser.evaluate("summary.innerText").asText())
+            assertThat(browser.evaluate("summary.innerText").asString(""))
                     .contains("put " + cause.group(1))
                     .doesNotContain("with no value");
             assertThat(browser.evaluate("!summary.hidden && links.offsetTop + links.offsetHeight"
                                     + " <= links.parentElement.offsetTop + links.parentElement.offsetHeight")
-                            .asBoolean())
+                            .asBoolean(false))
                     .as("the trace and the whole line 'caused by' are shown")
                     .isTrue();
             assertThat(browser.evaluate("[...document.querySelectorAll('.step code')].map(one => one.textContent)"))
-                    .extracting(JsonNode::asText)
+                    .extracting(JsonNode::asString)
                     // the text of a batch may name only its first key
                     .filteredOn(content -> content.matches("\\[[^\\[]*operation=(put|get) k\\d.*"))
                     .isNotEmpty()

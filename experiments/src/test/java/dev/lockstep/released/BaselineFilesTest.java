@@ -9,8 +9,6 @@ import static dev.lockstep.released.ReleasedFiles.execute;
 import static dev.lockstep.released.ReleasedFiles.tree;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.bench.Baseline;
 import dev.lockstep.bench.BaselineCase;
 import dev.lockstep.bench.SavedBaseline;
@@ -24,6 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The baselines of each release. */
 class BaselineFilesTest {
@@ -54,7 +54,7 @@ class BaselineFilesTest {
     void aBaselineFindsTheScenarioFromWhichItWasSaved() {
         SavedBaseline saved = SavedBaseline.read(FORMATS.resolve("4c4e9e5ab/baseline.json"));
 
-        assertThat(saved.toJson().at("/scenario/location/file").asText()).endsWith("small.yaml");
+        assertThat(saved.toJson().at("/scenario/location/file").asString("")).endsWith("small.yaml");
     }
 
     @ParameterizedTest
@@ -83,7 +83,7 @@ class BaselineFilesTest {
                 ((ObjectNode) run)
                         .put(
                                 "fingerprint",
-                                currentFingerprint(stored, run.path("seed").asLong()));
+                                currentFingerprint(stored, run.path("seed").asLong(0)));
                 run.withObjectProperty("figures").put("messages", 1);
             }
         });

@@ -9,7 +9,6 @@ import static dev.lockstep.released.ReleasedFiles.execute;
 import static dev.lockstep.released.ReleasedFiles.tree;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.node.RuntimeRevision;
@@ -24,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** The capsules of each release. Those of whole servers and threads are replayed by the tests that compile their programs. */
 class CapsuleFilesTest {

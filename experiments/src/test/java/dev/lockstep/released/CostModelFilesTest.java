@@ -4,7 +4,6 @@ import static dev.lockstep.released.ReleasedFiles.FORMATS;
 import static dev.lockstep.released.ReleasedFiles.assertWhole;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.scenario.FittedCosts;
 import dev.lockstep.scenario.Scenario;
@@ -15,6 +14,7 @@ import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** The cost models of each release. */
 class CostModelFilesTest {

@@ -10,8 +10,6 @@ import static dev.lockstep.released.ReleasedFiles.execute;
 import static dev.lockstep.released.ReleasedFiles.tree;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.coverage.CoverageSummary;
 import dev.lockstep.explore.Finding;
 import dev.lockstep.explore.HuntFile;
@@ -30,6 +28,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The exploration directories of each release. */
 class ExplorationFilesTest {

@@ -2,8 +2,6 @@ package dev.lockstep.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.cli.Verbose;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.scenario.Scenario;
@@ -21,6 +19,8 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The files that releases wrote, in a directory for each commit. Never edit them: tests that write work on a copy. */
 final class ReleasedFiles {

@@ -6,8 +6,6 @@ import static dev.lockstep.released.ReleasedFiles.copy;
 import static dev.lockstep.released.ReleasedFiles.tree;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.bench.Baseline;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.history.HistoryFilter;
@@ -27,6 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The run databases of each release. Each has a spool that was not imported yet, and so do its scorecards. */
 class RunDatabaseFilesTest {
@@ -98,7 +98,7 @@ class RunDatabaseFilesTest {
             assertThat(runs).isNotEmpty().hasSameSizeAs(spooled);
             for (int i = 0; i < runs.size(); i++) {
                 assertThat(runs.get(i).fingerprint())
-                        .isEqualTo(spooled.get(i).path("fingerprint").asText());
+                        .isEqualTo(spooled.get(i).path("fingerprint").asString(""));
                 ObjectNode metrics = (ObjectNode) spooled.get(i).path("figures");
                 // these identify the definitions of the metrics
                 metrics.properties().removeIf(metric -> metric.getKey().startsWith("revision."));

@@ -8,7 +8,6 @@ import static dev.lockstep.released.ReleasedFiles.tree;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.experiment.DataTable;
 import dev.lockstep.metric.Metrics;
@@ -26,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** The results of single runs, simulated and on real threads, as each release wrote them. */
 class RunFilesTest {
@@ -74,9 +74,9 @@ class RunFilesTest {
 
         assertThat(DataTable.read(stored, Metrics.LATENCY_P50).column(Metrics.LATENCY_P50))
                 .containsExactly(
-                        file.at("/real/window/requests/latency/p50Millis").doubleValue(),
+                        file.at("/real/window/requests/latency/p50Millis").doubleValue(0),
                         file.at("/virtual/result/window/requests/latency/p50Millis")
-                                .doubleValue());
+                                .doubleValue(0));
         assertThat(DataTable.readTimeline(stored, Metrics.USED_HEAP).labels("untilSeconds"))
                 .startsWith("1", "2");
     }

@@ -9,7 +9,6 @@ import static dev.lockstep.released.ReleasedFiles.execute;
 import static dev.lockstep.released.ReleasedFiles.tree;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.experiment.DataTable;
 import dev.lockstep.metric.Metrics;
@@ -29,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** The sweep directories of each release. */
 class SweepFilesTest {
@@ -60,13 +60,13 @@ class SweepFilesTest {
         assertThat(runs).hasSize(rows).hasSameSizeAs(lines);
         for (int i = 0; i < rows; i++) {
             JsonNode result = LockstepMapper.json().readTree(lines.get(i)).path("result");
-            assertThat(runs.get(i).seed()).isEqualTo(result.path("seed").asLong());
+            assertThat(runs.get(i).seed()).isEqualTo(result.path("seed").asLong(0));
             assertThat(runs.get(i).fingerprint())
-                    .isEqualTo(result.path("fingerprint").asText());
+                    .isEqualTo(result.path("fingerprint").asString(""));
             assertThat(runs.get(i).figures())
                     .containsEntry(
                             "committedEntries",
-                            result.findPath("committedEntries").asDouble());
+                            result.findPath("committedEntries").asDouble(0));
         }
     }
 

@@ -2,7 +2,6 @@ package dev.lockstep.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.results.Outcome;
@@ -24,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** Which runs of a search count towards its result. */
 class SearchTasksTest {
@@ -95,7 +95,7 @@ class SearchTasksTest {
         Outcome outcome = tune(SOUND, OUTSTANDING + "=1,4", List.of(), Tuner::stop);
 
         assertThat(outcome.status()).isEqualTo(Conclusion.INTERRUPTED);
-        assertThat(json(outcome).get("status").textValue()).isEqualTo("INTERRUPTED");
+        assertThat(json(outcome).get("status").stringValue(null)).isEqualTo("INTERRUPTED");
         assertThat(OutcomePage.of(outcome, "").toString()).contains("the search was interrupted");
     }
 

@@ -74,7 +74,7 @@ class LabPageTest {
             look("first", ".verdict.good", "all checks held", DESKTOP);
             assertThat(browser()
                             .evaluate("parseFloat(document.querySelectorAll('dd')[1].textContent)")
-                            .doubleValue())
+                            .doubleValue(0))
                     .as("operations per second")
                     .isPositive();
         }
@@ -170,7 +170,7 @@ class LabPageTest {
             browser().evaluate("posts[0].go()");
             await("performance.getEntriesByType('resource').some(one => one.name.endsWith('/api/check'))");
             press("Start");
-            assertThat(browser().evaluate("posts.map(one => one.path).join()").asText())
+            assertThat(browser().evaluate("posts.map(one => one.path).join()").asString(""))
                     .isEqualTo("/api/check,/api/start");
             browser().evaluate("posts[1].go()");
             await("document.querySelector('dd')?.textContent === 'running'");
@@ -187,7 +187,7 @@ class LabPageTest {
             await("document.querySelector('main a[href^=\"/report\"]')");
             String report = browser()
                     .evaluate("document.querySelector('main a[href^=\"/report\"]').href")
-                    .asText();
+                    .asString("");
             browser().open(URI.create(report), DESKTOP, false);
             look("partial", "body", "checks and metrics cover only that time", DESKTOP);
         }
@@ -217,7 +217,7 @@ class LabPageTest {
             assertThat(textOf("dd")).isEqualTo("unknown");
             assertThat(browser()
                             .evaluate("document.querySelector('main button').hidden")
-                            .booleanValue())
+                            .booleanValue(false))
                     .isTrue();
         }
     }
@@ -225,7 +225,7 @@ class LabPageTest {
     private static String textOf(String selector) throws InterruptedException {
         return browser()
                 .evaluate("document.querySelector('" + selector + "').textContent")
-                .asText();
+                .asString("");
     }
 
     @Test
@@ -239,7 +239,7 @@ class LabPageTest {
             browser().open(URI.create("http://127.0.0.1:" + server.port() + "/#/watch"), DESKTOP, false);
 
             look("again", "h1", "In progress", DESKTOP);
-            assertThat(browser().evaluate("document.cookie").asText()).isEmpty();
+            assertThat(browser().evaluate("document.cookie").asString("")).isEmpty();
             assertThat(browser().complaints()).allMatch(complaint -> complaint.contains("401"));
         }
     }
@@ -250,7 +250,7 @@ class LabPageTest {
 
     private static String valueOf(String id) throws InterruptedException {
         await("document.getElementById('" + id + "')");
-        return browser().evaluate("document.getElementById('" + id + "').value").asText();
+        return browser().evaluate("document.getElementById('" + id + "').value").asString("");
     }
 
     /** Opens the form without the edits of earlier steps. */
@@ -291,7 +291,7 @@ class LabPageTest {
         type("field-seed", "2");
         assertThat(page.evaluate(
                                 "[...document.getElementById('field-shuffleTies').options].map(one => one.value).join()")
-                        .asText())
+                        .asString(""))
                 .isEqualTo("true,false");
         type("field-shuffleTies", "true");
         press("Start");
@@ -303,7 +303,7 @@ class LabPageTest {
         compare();
         look("compared", "h1", "raft-quorums A compared with raft-quorums B", width);
         assertThat(page.evaluate("getComputedStyle(document.querySelector('.scroll'), '::before').display")
-                        .asText())
+                        .asString(""))
                 .as("the hint that a table scrolls")
                 .isEqualTo(width == PHONE ? "block" : "none");
         assertThat(page.evaluate(TOUCHING_LABELS)).isEmpty();
@@ -337,9 +337,9 @@ class LabPageTest {
         Browser page = browser();
         await("document.querySelector('" + selector + "')");
         assertThat(page.evaluate("document.querySelector('" + selector + "').textContent")
-                        .textValue())
+                        .stringValue(null))
                 .contains(text);
-        assertThat(page.evaluate("document.documentElement.scrollWidth").intValue())
+        assertThat(page.evaluate("document.documentElement.scrollWidth").intValue(0))
                 .as("%s at %s pixels", name, width)
                 .isLessThanOrEqualTo(width);
         String pictures = System.getProperty("pictures");

@@ -3,8 +3,6 @@ package dev.lockstep.serve;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Splitter;
 import com.sun.net.httpserver.HttpServer;
 import dev.lockstep.cli.CapturedOutput;
@@ -43,6 +41,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 @Timeout(120)
 @Tag("ci")
@@ -77,12 +77,12 @@ class LabServerTest {
     void aRunThatIsStartedIsFollowedAndKept() throws Exception {
         start(null);
         JsonNode ended = ended(post("/api/start", QUORUMS.formatted("\"nodes\": \"5\"", "")));
-        assertThat(ended.get("state").textValue()).isEqualTo("HELD");
+        assertThat(ended.get("state").stringValue(null)).isEqualTo("HELD");
         assertThat(ended.get("stretches")).hasSize(200);
-        JsonNode session = json(get("/api/session?id=" + ended.get("session").textValue()));
-        assertThat(session.at("/session/command").textValue()).startsWith("run raft-quorums --set nodes=5");
+        JsonNode session = json(get("/api/session?id=" + ended.get("session").stringValue(null)));
+        assertThat(session.at("/session/command").stringValue(null)).startsWith("run raft-quorums --set nodes=5");
         assertThat(session.at("/verdict/text")).isEqualTo(ended.at("/verdict/text"));
-        String run = session.at("/runs/0").textValue();
+        String run = session.at("/runs/0").stringValue(null);
         assertThat(get("/report?run=" + run).body())
                 .contains("<h1>raft-quorums</h1>", "All runs", "Operations", "lockstep run raft-quorums --set nodes=5");
     }
@@ -120,7 +120,7 @@ class LabServerTest {
         start(null);
         String session = ended(post("/api/start", QUORUMS.formatted("", "")))
                 .get("session")
-                .textValue();
+                .stringValue(null);
 
         HttpResponse<String> report = client.send(
                 HttpRequest.newBuilder(address("/report?run=" + session + "/0&token=" + token()))
@@ -152,13 +152,14 @@ class LabServerTest {
     void thePreselectedScenarioHasLoadAndARunEndsWithItsTotals() throws Exception {
         start(null);
         JsonNode scenarios = json(get("/api/scenarios")).get("scenarios");
-        assertThat(scenarios.at("/0/hasLoad").booleanValue()).isTrue();
-        assertThat(scenarios.at("/0/name").textValue()).isEqualTo("raft");
+        assertThat(scenarios.at("/0/hasLoad").booleanValue(false)).isTrue();
+        assertThat(scenarios.at("/0/name").stringValue(null)).isEqualTo("raft");
         JsonNode ended = ended(post("/api/start", QUORUMS.formatted("", "")));
-        assertThat(ended.get("summary").findValuesAsText("label")).contains("throughput", "p50 latency");
-        assertThat(get(ended.get("report").textValue()).body())
-                .contains(ended.get("summary").findValuesAsText("value"));
-        assertThat(get("/report?run=" + ended.get("session").textValue() + "/0").statusCode())
+        assertThat(ended.get("summary").findValuesAsString("label")).contains("throughput", "p50 latency");
+        assertThat(get(ended.get("report").stringValue(null)).body())
+                .contains(ended.get("summary").findValuesAsString("value"));
+        assertThat(get("/report?run=" + ended.get("session").stringValue(null) + "/0")
+                        .statusCode())
                 .isEqualTo(200);
     }
 
@@ -177,7 +178,7 @@ class LabServerTest {
         PrintStream ignored = new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
         Verbose.execute(real, ignored, ignored);
         start(null);
-        String session = json(get("/api/sessions")).at("/sessions/0/session").textValue();
+        String session = json(get("/api/sessions")).at("/sessions/0/session").stringValue(null);
         assertThat(get("/report?run=" + session + "/1").body())
                 .contains("<h1>raft-quorums on real threads</h1>", "p99 latency (ms)", "JVM total", "raft-safety")
                 .contains("lockstep real raft-quorums --duration 2s");
@@ -187,13 +188,13 @@ class LabServerTest {
     void aRunCanBeStopped() throws Exception {
         start(null);
         JsonNode started = json(post("/api/start", QUORUMS.formatted("\"duration\": \"500h\"", "")));
-        post("/api/stop", "{\"id\": \"" + started.get("id").textValue() + "\"}");
+        post("/api/stop", "{\"id\": \"" + started.get("id").stringValue(null) + "\"}");
         JsonNode ended = ended(started);
-        assertThat(ended.get("state").textValue()).isEqualTo("STOPPED");
+        assertThat(ended.get("state").stringValue(null)).isEqualTo("STOPPED");
         assertThat(json(get("/api/alerts")).get("alerts")).isEmpty();
         assertThat(json(get("/api/sessions")).get("sessions"))
                 .allSatisfy(session ->
-                        assertThat(session.get("exitCode").intValue()).isEqualTo(130));
+                        assertThat(session.get("exitCode").intValue(0)).isEqualTo(130));
     }
 
     @Test
@@ -203,7 +204,7 @@ class LabServerTest {
                 post("/api/start", QUORUMS.formatted("\"nodes\": \"0\", \"network.loss\": \"2\"", "\"latncy<1ms\""));
         assertThat(answer.statusCode()).isEqualTo(422);
         assertThat(json(answer).get("mistakes"))
-                .extracting(mistake -> mistake.get("field").textValue())
+                .extracting(mistake -> mistake.get("field").stringValue(null))
                 .containsExactlyInAnyOrder("nodes", "network.loss", "thresholds");
         assertThat(json(get("/api/jobs")).get("jobs")).isEmpty();
     }
@@ -273,7 +274,7 @@ class LabServerTest {
         start(null);
         HttpResponse<String> started =
                 post("/api/start", QUORUMS.formatted("\"duration\": \"9000h\"", "\"latency.p99<1h\""));
-        String id = json(started).get("id").textValue();
+        String id = json(started).get("id").stringValue(null);
         JsonNode running;
         do {
             running = json(get("/api/job?id=" + id));
@@ -281,20 +282,20 @@ class LabServerTest {
         post("/api/stop", "{\"id\": \"" + id + "\"}");
         JsonNode ended = ended(started);
 
-        assertThat(running.at("/verdict/text").textValue()).isEqualTo("running");
+        assertThat(running.at("/verdict/text").stringValue(null)).isEqualTo("running");
         assertThat(running.get("summary").toString())
                 .contains("latency.p99<1h", "so far")
                 .doesNotContain("GOOD");
-        assertThat(ended.at("/verdict/text").textValue()).isEqualTo("interrupted");
+        assertThat(ended.at("/verdict/text").stringValue(null)).isEqualTo("interrupted");
         stop();
         start(null);
-        assertThat(get(ended.get("report").textValue()).body())
+        assertThat(get(ended.get("report").stringValue(null)).body())
                 .as("the report after a restart")
                 .contains("checks and metrics cover only that time", "all checks held so far", "so far met")
                 .doesNotContain("verdict good\"", "reproduce the fingerprint");
         JsonNode sessions = json(get("/api/sessions"));
-        assertThat(sessions.at("/sessions/0/runs").intValue()).isZero();
-        assertThat(sessions.get("verdicts").findValuesAsText("text")).containsExactly("interrupted");
+        assertThat(sessions.at("/sessions/0/runs").intValue(0)).isZero();
+        assertThat(sessions.get("verdicts").findValuesAsString("text")).containsExactly("interrupted");
     }
 
     @Test
@@ -329,7 +330,7 @@ class LabServerTest {
         String body = "{\"scenario\": \"%s\", \"fields\": {\"duration\": \"4s\", \"workload.rate\": \"50\", %s}}";
         return ended(post("/api/start", body.formatted(protocol, field)))
                         .get("session")
-                        .textValue() + "/0";
+                        .stringValue(null) + "/0";
     }
 
     private JsonNode percentiles(String report) throws Exception {
@@ -337,7 +338,7 @@ class LabServerTest {
         return LockstepMapper.json()
                 .readTree(charts)
                 .valueStream()
-                .filter(chart -> chart.get("title").asText().equals("Latency by percentile"))
+                .filter(chart -> chart.get("title").asString("").equals("Latency by percentile"))
                 .findFirst()
                 .orElseThrow()
                 .get("series");
@@ -365,9 +366,9 @@ class LabServerTest {
             // the only worker has raised all alerts of the first run before it starts another
             ended(post("/api/start", QUORUMS.formatted("", "")));
 
-            assertThat(ended.at("/verdict/text").textValue()).isEqualTo("threshold crossed");
-            assertThat(request.get("method").textValue()).isEqualTo("POST");
-            assertThat(request.get("type").textValue()).isEqualTo("application/json");
+            assertThat(ended.at("/verdict/text").stringValue(null)).isEqualTo("threshold crossed");
+            assertThat(request.get("method").stringValue(null)).isEqualTo("POST");
+            assertThat(request.get("type").stringValue(null)).isEqualTo("application/json");
             assertThat(request.at("/alert/session")).isEqualTo(ended.get("session"));
             assertThat(json(get("/api/alerts")).get("alerts")).containsExactly(request.get("alert"));
             assertThat(get("/metrics").body())
@@ -444,7 +445,7 @@ class LabServerTest {
             assertThat(answer.body()).contains("is still locked by another process");
             assertThat(ended(post("/api/start", QUORUMS.formatted("", "")))
                             .get("state")
-                            .textValue())
+                            .stringValue(null))
                     .isEqualTo("HELD");
         }
         assertThat(json(get("/api/sessions")).get("sessions")).hasSize(1);
@@ -463,8 +464,8 @@ class LabServerTest {
         try {
             start(URI.create("http://" + LOOPBACK + ":" + hook.getAddress().getPort() + "/hook"));
             JsonNode ended = ended(post("/api/start", QUORUMS.formatted("", "\"latency.p99<1us\"")));
-            assertThat(ended.get("state").textValue()).isEqualTo("FAILED");
-            assertThat(ended.at("/alerts/0").textValue()).startsWith("latency.p99<1us CROSSED");
+            assertThat(ended.get("state").stringValue(null)).isEqualTo("FAILED");
+            assertThat(ended.at("/alerts/0").stringValue(null)).startsWith("latency.p99<1us CROSSED");
             assertThat(told.take())
                     .contains("raft-quorums, seed 1: latency.p99&lt;1us CROSSED", "[\"latency.p99<1us CROSSED");
             while (complaints.isEmpty()) {
@@ -476,7 +477,7 @@ class LabServerTest {
                             "lockstep_alerts_total 1.0",
                             "lockstep_runs_started_total 1.0",
                             "lockstep_webhook_failures_total 1.0");
-            assertThat(get("/report?run=" + ended.get("session").textValue() + "/0")
+            assertThat(get("/report?run=" + ended.get("session").stringValue(null) + "/0")
                             .body())
                     .contains("A THRESHOLD WAS CROSSED", "--threshold");
         } finally {
@@ -504,8 +505,8 @@ class LabServerTest {
 
     private JsonNode ended(JsonNode started) throws Exception {
         JsonNode job = started;
-        while (List.of("WAITING", "RUNNING").contains(job.get("state").textValue())) {
-            job = json(get("/api/job?id=" + started.get("id").textValue()));
+        while (List.of("WAITING", "RUNNING").contains(job.get("state").stringValue(null))) {
+            job = json(get("/api/job?id=" + started.get("id").stringValue(null)));
         }
         return job;
     }

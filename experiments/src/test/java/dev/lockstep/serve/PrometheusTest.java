@@ -2,7 +2,6 @@ package dev.lockstep.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.LockstepMapper;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -23,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** A real Prometheus scrapes a run in progress, with the configuration that the manual gives. Both listen only on loopback. */
 @Tag("slow")
@@ -65,11 +65,11 @@ class PrometheusTest {
 
                 JsonNode crossed = await(api, "lockstep_run_threshold_crossed == 1");
 
-                assertThat(crossed.at("/0/metric/threshold").asText()).isEqualTo(THRESHOLD);
-                assertThat(crossed.at("/0/metric/scenario").asText()).isEqualTo(NAME);
+                assertThat(crossed.at("/0/metric/threshold").asString("")).isEqualTo(THRESHOLD);
+                assertThat(crossed.at("/0/metric/scenario").asString("")).isEqualTo(NAME);
                 assertThat(await(api, "lockstep_run_latency_p99_seconds > 0 < 1"))
                         .hasSize(1);
-                assertThat(await(api, "{__name__=~'lockstep_.*'}").findValuesAsText("__name__"))
+                assertThat(await(api, "{__name__=~'lockstep_.*'}").findValuesAsString("__name__"))
                         .containsExactlyInAnyOrder(
                                 "lockstep_runs_started_total",
                                 "lockstep_alerts_total",
@@ -81,7 +81,7 @@ class PrometheusTest {
                                 "lockstep_heap_used_bytes");
                 assertThat(await(api, "up{job='without-token'}")
                                 .at("/0/value/1")
-                                .asText())
+                                .asString(""))
                         .isEqualTo("0");
             } finally {
                 prometheus.destroyForcibly().waitFor();

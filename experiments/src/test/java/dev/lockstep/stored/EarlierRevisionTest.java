@@ -7,7 +7,6 @@ import static dev.lockstep.stored.EarlierRevision.imitateWithOtherRuns;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.cli.CapturedOutput;
 import dev.lockstep.cli.Verbose;
 import dev.lockstep.data.LockstepMapper;
@@ -25,6 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** What the commands do with the files of an earlier runtime revision. */
 @Tag("ci")
@@ -64,7 +64,7 @@ class EarlierRevisionTest {
                         .containsPattern("default +\\W*costs.receiveMessage")
                         .doesNotContain("edited")
                         .doesNotContainPattern("(?i)regression|worse"));
-        assertThat(json.get("regression").booleanValue()).isFalse();
+        assertThat(json.get("regression").booleanValue(false)).isFalse();
         assertThat(json.get("acrossRevisions")).hasToString("[\"old\"]");
     }
 
@@ -167,7 +167,7 @@ class EarlierRevisionTest {
 
         assertThat(json(0, "merge", shard(1), shard(2), "--out", out).get("runtimeRevisions"))
                 .hasToString("[8,9]");
-        assertThat(json(0, "compare", "--stored", out, out).get("pairs").asInt())
+        assertThat(json(0, "compare", "--stored", out, out).get("pairs").asInt(0))
                 .isEqualTo(4);
     }
 
@@ -216,7 +216,7 @@ class EarlierRevisionTest {
         imitate(shard(2).resolve("hunt-old.json"));
         assertThat(json(0, "merge", shard(1), shard(2), "--out", out)
                         .get("runtimeRevision")
-                        .asInt())
+                        .asInt(0))
                 .isEqualTo(EarlierRevision.NUMBER);
         assertThat(HuntFile.read(out.resolve("hunt-old.json")).revision()).isEqualTo(EarlierRevision.NUMBER);
     }

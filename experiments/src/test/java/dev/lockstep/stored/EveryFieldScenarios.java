@@ -1,7 +1,5 @@
 package dev.lockstep.stored;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.control.Controller;
 import dev.lockstep.control.Controls;
@@ -26,6 +24,8 @@ import java.util.Random;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Generates short, valid scenarios that together use every field, option, fault and action. They may fail their checks.
@@ -89,7 +89,7 @@ public final class EveryFieldScenarios {
     /** Returns an empty census of scenarios, with the options and actions of the templates' protocols. */
     static FieldCensus census() {
         List<Class<?>> roots = new ArrayList<>(List.of(Scenario.class));
-        for (String name : TEMPLATES.findValuesAsText("protocol")) {
+        for (String name : TEMPLATES.findValuesAsString("protocol")) {
             roots.add(Protocols.named(name).defaultOptions().getClass());
             Optional.ofNullable(Protocols.named(name).actions()).ifPresent(roots::add);
         }
@@ -104,7 +104,8 @@ public final class EveryFieldScenarios {
     /** Generates the contents of a scenario file in the directory. */
     public JsonNode fields(String template, long seed) throws IOException {
         ObjectNode written = (ObjectNode) LockstepMapper.yaml().readTree(DEFAULTS);
-        written.put("name", template).setAll(TEMPLATES.get(template).<ObjectNode>deepCopy());
+        written.put("name", template)
+                .setAll(TEMPLATES.get(template).deepCopy().asObject());
         if (written.path("options").has("jars") && !Files.exists(directory.resolve("classes"))) {
             Project.compileServer(directory, source -> source);
         }
@@ -144,13 +145,13 @@ public final class EveryFieldScenarios {
     }
 
     private List<?> neighbours(JsonNode value) {
-        Matcher quantity = QUANTITY.matcher(value.asText());
+        Matcher quantity = QUANTITY.matcher(value.asString(""));
         if (value.isBoolean()) {
-            return List.of(!value.asBoolean());
+            return List.of(!value.asBoolean(false));
         } else if (value.isIntegralNumber()) {
-            return List.of(value.asLong() + 1, value.asLong() - 1);
+            return List.of(value.asLong(0) + 1, value.asLong(0) - 1);
         } else if (value.isNumber()) {
-            return List.of(value.asDouble() + 0.01, value.asDouble() - 0.01);
+            return List.of(value.asDouble(0) + 0.01, value.asDouble(0) - 0.01);
         } else if (quantity.matches()) {
             double number = Double.parseDouble(quantity.group(1));
             return Stream.of(Math.ceil(number * 11) / 10, Math.floor(number * 9) / 10, Math.floor(number) + 1)
@@ -158,7 +159,7 @@ public final class EveryFieldScenarios {
                     .map(other -> other + quantity.group(2))
                     .toList();
         }
-        return types.alternativesTo(value.asText());
+        return types.alternativesTo(value.asString(""));
     }
 
     private void setFirstValid(JsonNode root, ObjectNode owner, String field, List<Object> candidates) {

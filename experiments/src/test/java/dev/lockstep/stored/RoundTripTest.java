@@ -2,7 +2,6 @@ package dev.lockstep.stored;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.explore.HuntFile;
 import dev.lockstep.protocol.AdministrativeAction;
@@ -29,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
 
 /** Writes files for {@link EveryFieldScenarios}, moves the project, and opens them with the commands that read them. */
 @Tag("full")
@@ -206,7 +206,7 @@ class RoundTripTest {
     /** Stores a run, and returns an event limit that ends it shortly before its end. */
     private long limitThatFails() {
         project.lockstep("run " + SCENARIO + " --out=~/run");
-        return RunFile.read(project.path("run")).result().get("events").asLong() * 9 / 10;
+        return RunFile.read(project.path("run")).result().get("events").asLong(0) * 9 / 10;
     }
 
     /** The suite names a server's classes by their absolute paths, so it cannot move with the project. */

@@ -2,7 +2,6 @@ package dev.lockstep.stranger;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.cli.CapturedOutput;
 import dev.lockstep.cli.Verbose;
 import dev.lockstep.data.LockstepMapper;
@@ -34,6 +33,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A protocol that Lockstep has never heard of goes through each of its doors. All that makes it known is a line in {@code
@@ -79,8 +79,8 @@ class EveryDoorTest {
     @Test
     void theSchemaKnowsItsOptions() {
         JsonNode schema = LockstepMapper.json().readTree(execute("schema").out);
-        assertThat(schema.findValuesAsText("const")).contains("primary-backup");
-        assertThat(schema.findValue("failoverTimeout").get("default").textValue())
+        assertThat(schema.findValuesAsString("const")).contains("primary-backup");
+        assertThat(schema.findValue("failoverTimeout").get("default").stringValue(null))
                 .isEqualTo("100ms");
     }
 

@@ -3,8 +3,6 @@ package dev.lockstep.stranger;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.cli.CapturedOutput;
 import dev.lockstep.cli.Verbose;
 import dev.lockstep.data.LockstepMapper;
@@ -26,6 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Follows {@code docs/guide/change-a-protocol.md}. */
 @Tag("slow")
@@ -192,11 +192,11 @@ class ProtocolVariantTest {
 
         JsonNode variant = run(thrifty, "thrifty", "faults: []");
 
-        assertThat(variant.findValue("commitsPerBatch").doubleValue()).isEqualTo(4 * 2);
-        assertThat(variant.findValue("preparesPerBatch").doubleValue()).isEqualTo(3 * 3);
+        assertThat(variant.findValue("commitsPerBatch").doubleValue(0)).isEqualTo(4 * 2);
+        assertThat(variant.findValue("preparesPerBatch").doubleValue(0)).isEqualTo(3 * 3);
         assertThat(run(thrifty, "pbft", "faults: []")
                         .findValue("commitsPerBatch")
-                        .doubleValue())
+                        .doubleValue(0))
                 .isEqualTo(4 * 3);
         assertThat(execute(
                         0,
@@ -220,7 +220,7 @@ class ProtocolVariantTest {
                         "startContact(context, context.id() ^ 1);"));
 
         // A rumor reaches only the partner of its origin: two of four nodes.
-        assertThat(run(pairs, "pairs", "faults: []").findValue("residue").doubleValue())
+        assertThat(run(pairs, "pairs", "faults: []").findValue("residue").doubleValue(0))
                 .isEqualTo(0.5);
     }
 

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.cli.Verbose;
 import dev.lockstep.cluster.TestCluster;
 import dev.lockstep.data.LockstepMapper;
@@ -30,6 +29,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** A protocol whose replicas are threaded guests, through the Java API and the commands. */
 @Tag("ci")
@@ -163,7 +163,7 @@ class ThreadedProtocolTest {
         JsonNode coverage = LockstepMapper.json().readTree(json).path("coverage");
         assertThat(coverage.path("notes")).isEmpty();
         assertThat(coverage.path("branches").path("unreached"))
-                .map(JsonNode::asText)
+                .map(JsonNode::asString)
                 .filteredOn(branch -> branch.contains("JournalServer") && branch.contains(" misbehave "))
                 .as("one of the two branches of each of three bugs")
                 .hasSize(3);

@@ -1,9 +1,7 @@
 package dev.lockstep.validation;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.base.Throwables;
+import dev.lockstep.data.JsonMappers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +22,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The command line of the validation harness; see docs/evidence/validation-etcd-serf.md. */
 @Command(
@@ -33,8 +35,9 @@ import picocli.CommandLine.Spec;
         sortOptions = false)
 public final class Validate implements Callable<Integer> {
 
-    static final ObjectMapper JSON =
-            new ObjectMapper().enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES);
+    static final ObjectMapper JSON = JsonMappers.builder()
+            .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
+            .build();
 
     /** The real samples of a measurement, as {@code --save} writes them. */
     record Recording(Measurement measurement, Setup setup, Samples samples) {}
@@ -164,7 +167,7 @@ public final class Validate implements Callable<Integer> {
     static <T> T read(Path file, Class<T> type) {
         try {
             return JSON.readValue(file.toFile(), type);
-        } catch (IOException e) {
+        } catch (JacksonException e) {
             throw new IllegalArgumentException("load=" + file + " must be a file written by --save: "
                     + String.valueOf(Throwables.getRootCause(e).getMessage())
                             .lines()

@@ -1,10 +1,10 @@
 package dev.lockstep.zoo;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.scenario.Catalog;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A scenario in which mutants are looked for.

@@ -2,7 +2,6 @@ package dev.lockstep.zoo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.scenario.Violation;
 import java.util.List;
@@ -10,6 +9,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** Bugs that clients seldom notice, because a retry or a slower path hides them. */
 @Tag("slow")

@@ -1,6 +1,5 @@
 package dev.lockstep.zoo;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.collect.ImmutableMap;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,6 +18,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.ObjectMapper;
 
 /** Samples mutants of the protocols' node classes uniformly, and writes them in two halves: one to work with, one held out. */
 @Command(name = "mutant-sample", mixinStandardHelpOptions = true, showDefaultValues = true)

@@ -1,6 +1,5 @@
 package dev.lockstep.zoo;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import dev.lockstep.cli.Lockstep;
@@ -26,6 +25,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Runs {@code lockstep explore PROTOCOL --jobs 1} on each sampled mutant, in a new JVM and with a limit on the CPU time of the whole

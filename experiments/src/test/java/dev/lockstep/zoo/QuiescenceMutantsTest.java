@@ -2,13 +2,13 @@ package dev.lockstep.zoo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.scenario.Violation;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 class QuiescenceMutantsTest {
 

@@ -1,6 +1,5 @@
 package dev.lockstep.zoo;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.views.page.PageFile;
 import java.io.IOException;
@@ -21,6 +20,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.JsonNode;
 
 /** Hunts for the mutants of the zoo, and prints how soon each was found. */
 @Command(

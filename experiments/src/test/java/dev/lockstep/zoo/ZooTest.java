@@ -3,7 +3,6 @@ package dev.lockstep.zoo;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.sampling.SampleSize;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.scenario.Violation;
@@ -17,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** The part of the zoo that takes seconds. The whole of it is a command: see docs/internals/testing.md. */
 class ZooTest {

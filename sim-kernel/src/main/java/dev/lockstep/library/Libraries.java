@@ -11,9 +11,13 @@ public final class Libraries {
     /** For every scenario and command. */
     public static final Libraries CORE = new Libraries(
             jackson("core:jackson-databind", "databind.ObjectMapper"),
-            jackson("core:jackson-core", "core.JsonFactory"),
-            jackson("core:jackson-annotations", "annotation.JsonProperty"),
-            jackson("dataformat:jackson-dataformat-yaml", "dataformat.yaml.YAMLFactory"),
+            jackson("core:jackson-core", "core.JsonParser"),
+            // Jackson 3 shares these with Jackson 2
+            new Library(
+                    "Jackson Annotations",
+                    "com.fasterxml.jackson.core:jackson-annotations",
+                    "com.fasterxml.jackson.annotation.JsonProperty",
+                    "2.21"),
             jackson("dataformat:jackson-dataformat-csv", "dataformat.csv.CsvFactory"),
             new Library("SnakeYAML", "org.yaml:snakeyaml", "org.yaml.snakeyaml.Yaml", "1.33"),
             guava());
@@ -45,7 +49,7 @@ public final class Libraries {
     }
 
     private static Library jackson(String artifact, String member) {
-        return new Library("Jackson", "com.fasterxml.jackson." + artifact, "com.fasterxml.jackson." + member, "2.17");
+        return new Library("Jackson", "tools.jackson." + artifact, "tools.jackson." + member, "3.1");
     }
 
     private static Library guava() {

@@ -1,6 +1,5 @@
 package dev.lockstep.bench;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.ImmutableSortedMap;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.metric.HeapProbing;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A benchmark case stored in a baseline.

@@ -1,6 +1,5 @@
 package dev.lockstep.bench;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.cost.Costs;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.ProtocolCost;
@@ -27,6 +26,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** Records the runs of a sweep as a baseline, which gates on the headline metrics. */
 public final class BaselineRecorder implements SweepSink {

@@ -1,7 +1,5 @@
 package dev.lockstep.bench;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.io.Resources;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
@@ -28,6 +26,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A list of uniquely named benchmark cases. A selection of cases also keeps the smallest of a scaling group, if a selected one has
@@ -184,7 +184,7 @@ public record BenchSuite(List<BenchCase> cases) {
         cases.stream()
                 .filter(one -> one.scaling() != null)
                 .sorted(Comparator.comparingInt(
-                        one -> one.scenario().path("nodes").asInt()))
+                        one -> one.scenario().path("nodes").asInt(0)))
                 .forEach(one -> groups.computeIfAbsent(groupKey(one), groupKey -> new ArrayDeque<>())
                         .add(one));
         return cases.stream()
@@ -210,8 +210,8 @@ public record BenchSuite(List<BenchCase> cases) {
 
     private static void requireEqualExceptSize(BenchCase first, BenchCase other) {
         Set<String> fields = new TreeSet<>();
-        first.scenario().fieldNames().forEachRemaining(fields::add);
-        other.scenario().fieldNames().forEachRemaining(fields::add);
+        first.scenario().propertyNames().forEach(fields::add);
+        other.scenario().propertyNames().forEach(fields::add);
         fields.removeIf(field -> SIZES.contains(field)
                 || Objects.equals(first.scenario().get(field), other.scenario().get(field)));
         if (!fields.isEmpty()) {

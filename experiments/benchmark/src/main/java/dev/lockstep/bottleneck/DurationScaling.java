@@ -1,13 +1,13 @@
 package dev.lockstep.bottleneck;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.DoubleNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.lockstep.data.DurationText;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.DoubleNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * Scales all durations in a part of a scenario. This covers duration strings and numbers whose field name ends in
@@ -27,7 +27,7 @@ final class DurationScaling {
                 scaled.set(
                         field.getKey(),
                         isNanos
-                                ? DoubleNode.valueOf(factor * field.getValue().doubleValue())
+                                ? DoubleNode.valueOf(factor * field.getValue().doubleValue(0))
                                 : times(field.getValue(), factor));
             }
             return scaled;
@@ -36,7 +36,7 @@ final class DurationScaling {
             list.forEach(item -> scaled.add(times(item, factor)));
             return scaled;
         }
-        return part.isTextual() ? TextNode.valueOf(scaled(part.textValue(), factor)) : part;
+        return part.isString() ? StringNode.valueOf(scaled(part.stringValue(null), factor)) : part;
     }
 
     private static String scaled(String text, double factor) {

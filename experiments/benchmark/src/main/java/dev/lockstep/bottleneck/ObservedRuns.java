@@ -1,6 +1,5 @@
 package dev.lockstep.bottleneck;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.metric.MetricValues;
 import dev.lockstep.protocol.Metric;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.OptionalDouble;
 import java.util.function.ToDoubleFunction;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The runs of a scenario, as input for the rules.

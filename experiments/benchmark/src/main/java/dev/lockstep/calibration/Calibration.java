@@ -1,6 +1,5 @@
 package dev.lockstep.calibration;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.TextFiles;
@@ -17,6 +16,7 @@ import dev.lockstep.scenario.SharedProcess;
 import dev.lockstep.scenario.syntax.FormatHeader;
 import java.time.Duration;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The measured costs of a protocol on one machine, as stored in a file. Scenarios refer to its parts by name.

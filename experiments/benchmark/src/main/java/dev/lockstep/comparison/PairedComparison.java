@@ -1,6 +1,5 @@
 package dev.lockstep.comparison;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.sweep.ArmGrid;
@@ -16,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A paired comparison of scenarios (arms) that run with the same seeds. It collects the runs of a sweep with arms and

@@ -1,6 +1,5 @@
 package dev.lockstep.comparison;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.sweep.Axis;
 import dev.lockstep.sweep.Measured;
@@ -15,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** Stores run metrics by cell, arm and seed, and computes the paired differences between arms. */
 final class PairedRuns {

@@ -1,7 +1,7 @@
 package dev.lockstep.comparison;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.JsonNodes;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.MetricValues;
@@ -35,6 +35,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A paired comparison of two stored sweeps. Runs are paired by seed and by the parameters that vary. A parameter that
@@ -224,7 +225,7 @@ public final class StoredComparison {
 
     private MetricRegistry metricsOf(StoredSide side, JsonNode scenario) {
         return byProtocol
-                .computeIfAbsent(scenario.path("protocol").asText(), name -> MetricRegistry.ofStored(scenario))
+                .computeIfAbsent(JsonNodes.text(scenario.path("protocol")), name -> MetricRegistry.ofStored(scenario))
                 .with(side.sweep().added().stream()
                         .map(StoredMetric::description)
                         .toList());

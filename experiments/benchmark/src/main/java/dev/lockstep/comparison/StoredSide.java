@@ -1,6 +1,5 @@
 package dev.lockstep.comparison;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Maps;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.preset.Presets;
@@ -18,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * One side of a {@link StoredComparison}.

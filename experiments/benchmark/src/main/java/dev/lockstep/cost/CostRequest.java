@@ -1,7 +1,7 @@
 package dev.lockstep.cost;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The input of a measurement JVM.

@@ -1,7 +1,5 @@
 package dev.lockstep.recording;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.lockstep.data.ExtendedObject;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.node.Internal;
@@ -32,6 +30,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
  * Records each run of a session as soon as it completes. A recording failure, such as a full disk or a read-only

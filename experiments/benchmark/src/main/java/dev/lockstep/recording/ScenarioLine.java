@@ -1,6 +1,6 @@
 package dev.lockstep.recording;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The spool line that defines a scenario. It precedes the scenario's first run.

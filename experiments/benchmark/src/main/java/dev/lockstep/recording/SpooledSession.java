@@ -1,7 +1,5 @@
 package dev.lockstep.recording;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.io.ByteStreams;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
@@ -22,6 +20,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A reader for the spool file of a session. An active session can be read up to its last complete line. If the session
@@ -166,7 +166,7 @@ public final class SpooledSession implements AutoCloseable {
 
     private static void bind(JsonNode tree, Reader reader) {
         List<String> kinds = new ArrayList<>();
-        tree.fieldNames().forEachRemaining(kinds::add);
+        tree.propertyNames().forEach(kinds::add);
         String kind = kinds.size() == 1 ? kinds.get(0) : "";
         LockstepMapper json = LockstepMapper.json();
         switch (kind) {

@@ -1,7 +1,7 @@
 package dev.lockstep.scorecard;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.DurationText;
+import dev.lockstep.data.JsonNodes;
 import dev.lockstep.data.UnsetFields;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.Scenario;
@@ -12,6 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
 
 /** The options of any protocol as text. Few of their meanings are declared, so comparisons recognize them by name. */
 @Internal
@@ -55,7 +56,7 @@ public final class NamedOptions {
             if (value.isObject()) {
                 add(prefix + field.getKey() + ".", value);
             } else if (value.isValueNode() && !value.isNull()) {
-                byPath.put(prefix + field.getKey(), value.asText());
+                byPath.put(prefix + field.getKey(), JsonNodes.text(value));
             }
         }
     }

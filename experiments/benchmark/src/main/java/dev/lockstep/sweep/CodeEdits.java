@@ -1,8 +1,8 @@
 package dev.lockstep.sweep;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.control.ControllerSource;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.JsonNodes;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.metric.ProtocolCost;
 import dev.lockstep.metric.StoredMetric;
@@ -22,6 +22,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Detects changes to the user's code that no hash shows, by repeating a sample of the stored runs: the function of an added metric, an
@@ -79,7 +80,7 @@ final class CodeEdits {
 
         static Stored of(JsonNode result) {
             return new Stored(
-                    result.path("fingerprint").asText(),
+                    JsonNodes.text(result.path("fingerprint")),
                     result.path("violations").isEmpty());
         }
     }
@@ -101,7 +102,7 @@ final class CodeEdits {
             for (StoredMetric metric : metrics) {
                 JsonNode saved = before.path(metric.name());
                 Number value = run.result().measures().get(metric.name());
-                String was = saved.isMissingNode() ? "absent" : Double.toString(saved.asDouble());
+                String was = saved.isMissingNode() ? "absent" : Double.toString(saved.asDouble(0));
                 String now = value == null ? "absent" : Double.toString(value.doubleValue());
                 if (!was.equals(now) && !isNearlySameCost(metric, saved, value)) {
                     throw new InvalidInputException(
@@ -118,7 +119,7 @@ final class CodeEdits {
     private static boolean isNearlySameCost(StoredMetric metric, JsonNode saved, @Nullable Number now) {
         return ProtocolCost.named(metric.name()).isPresent()
                 && now != null
-                && Math.abs(now.doubleValue() - saved.asDouble()) <= MAX_COST_DRIFT * saved.asDouble();
+                && Math.abs(now.doubleValue() - saved.asDouble(0)) <= MAX_COST_DRIFT * saved.asDouble(0);
     }
 
     /** Returns a part of the first stored result of each cell, by the index of its run. */

@@ -1,6 +1,5 @@
 package dev.lockstep.sweep;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Ascii;
 import dev.lockstep.data.InvalidInputException;
 import java.util.Collection;
@@ -18,6 +17,7 @@ import org.apache.commons.jexl3.JexlFeatures;
 import org.apache.commons.jexl3.JexlInfo;
 import org.apache.commons.jexl3.introspection.JexlPermissions;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A condition on the fields of a cell, such as {@code options.heartbeatInterval * 2 < options.electionTimeoutMin}. It
@@ -183,13 +183,13 @@ final class Constraint {
         public @Nullable Object get(String name) {
             JsonNode value = fields.find(name);
             if (value.isIntegralNumber()) {
-                return value.longValue();
+                return value.longValue(0);
             } else if (value.isNumber()) {
-                return value.doubleValue();
+                return value.doubleValue(0);
             } else if (value.isBoolean()) {
-                return value.booleanValue();
-            } else if (value.isTextual()) {
-                String words = value.textValue();
+                return value.booleanValue(false);
+            } else if (value.isString()) {
+                String words = value.stringValue(null);
                 return Quantity.of(words)
                         .map(quantity -> (Object) quantity.parse(words))
                         .orElse(words);

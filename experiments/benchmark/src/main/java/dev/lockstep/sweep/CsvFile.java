@@ -1,19 +1,8 @@
 package dev.lockstep.sweep;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamWriteFeature;
-import com.fasterxml.jackson.databind.MappingIterator;
-import com.fasterxml.jackson.databind.ObjectReader;
-import com.fasterxml.jackson.databind.ObjectWriter;
-import com.fasterxml.jackson.dataformat.csv.CsvFactory;
-import com.fasterxml.jackson.dataformat.csv.CsvGenerator;
-import com.fasterxml.jackson.dataformat.csv.CsvMapper;
-import com.fasterxml.jackson.dataformat.csv.CsvParser;
-import com.fasterxml.jackson.dataformat.csv.CsvSchema;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.store.AtomicFiles;
 import java.io.BufferedReader;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,6 +13,16 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamWriteFeature;
+import tools.jackson.databind.MappingIterator;
+import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.ObjectWriter;
+import tools.jackson.dataformat.csv.CsvFactory;
+import tools.jackson.dataformat.csv.CsvMapper;
+import tools.jackson.dataformat.csv.CsvReadFeature;
+import tools.jackson.dataformat.csv.CsvSchema;
+import tools.jackson.dataformat.csv.CsvWriteFeature;
 
 /**
  * An append-only CSV file (RFC 4180, with {@code \n} line endings) with one line per row. A row with a new key adds a
@@ -33,7 +32,7 @@ public final class CsvFile implements AutoCloseable {
 
     static final ObjectWriter WRITER = CsvMapper.builder(CsvFactory.builder()
                     // Quote only where necessary; by default, Jackson quotes every long string.
-                    .enable(CsvGenerator.Feature.STRICT_CHECK_FOR_QUOTING)
+                    .enable(CsvWriteFeature.STRICT_CHECK_FOR_QUOTING)
                     // Produces the same digits on every JDK.
                     .enable(StreamWriteFeature.USE_FAST_DOUBLE_WRITER)
                     .build())
@@ -41,7 +40,7 @@ public final class CsvFile implements AutoCloseable {
             .writer(CsvSchema.emptySchema().withLineSeparator(""));
 
     private static final ObjectReader READER =
-            CsvMapper.builder().enable(CsvParser.Feature.WRAP_AS_ARRAY).build().readerFor(String[].class);
+            CsvMapper.builder().enable(CsvReadFeature.WRAP_AS_ARRAY).build().readerFor(String[].class);
 
     private final Path file;
     private final Set<String> columns;
@@ -80,7 +79,7 @@ public final class CsvFile implements AutoCloseable {
         }
         try (MappingIterator<String[]> rows = READER.readValues(file.toFile())) {
             return Stream.of(rows.next()).map(CsvCells::decode).toList();
-        } catch (IOException e) {
+        } catch (JacksonException e) {
             throw new InvalidInputException("file=" + file + " cannot be read: " + e.getMessage(), e);
         }
     }
@@ -111,7 +110,7 @@ public final class CsvFile implements AutoCloseable {
         values.forEach(value -> cells.add(value == null ? "" : encoded(value)));
         try {
             return WRITER.writeValueAsString(cells);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new IllegalStateException("no CSV for " + values, e);
         }
     }

@@ -1,9 +1,5 @@
 package dev.lockstep.sweep;
 
-import com.fasterxml.jackson.databind.ObjectWriter;
-import com.fasterxml.jackson.databind.SequenceWriter;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.dataformat.csv.CsvSchema;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.LowerBound;
 import java.io.IOException;
@@ -12,6 +8,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.databind.ObjectWriter;
+import tools.jackson.databind.SequenceWriter;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.dataformat.csv.CsvSchema;
 
 /** Writes many rows of the form of {@link CsvFile#line}, with numbers that pandas and R read without options. */
 @Internal
@@ -23,7 +24,7 @@ public final class CsvRows {
     private final SequenceWriter out;
     private final List<Object> row = new ArrayList<>();
 
-    public CsvRows(Writer out) throws IOException {
+    public CsvRows(Writer out) {
         this.out = WRITER.writeValues(out);
     }
 
@@ -35,12 +36,20 @@ public final class CsvRows {
 
     /** Ends the row, which may stay in a buffer until {@link #flush}. */
     public void endRow() throws IOException {
-        out.write(row);
+        try {
+            out.write(row);
+        } catch (JacksonIOException e) {
+            throw e.getCause();
+        }
         row.clear();
     }
 
     public void flush() throws IOException {
-        out.flush();
+        try {
+            out.flush();
+        } catch (JacksonIOException e) {
+            throw e.getCause();
+        }
     }
 
     private static Object cell(Object value) {

@@ -1,6 +1,5 @@
 package dev.lockstep.sweep;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ListMultimap;
 import dev.lockstep.data.LockstepMapper;
@@ -14,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** The cells of a study under the alternatives of their {@linkplain FittedCosts fitted costs}. */
 @Internal

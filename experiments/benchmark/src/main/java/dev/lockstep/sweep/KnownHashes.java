@@ -1,6 +1,6 @@
 package dev.lockstep.sweep;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.data.JsonNodes;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.scenario.ReplicaSettings;
 import dev.lockstep.store.LockstepVersion;
@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import tools.jackson.databind.JsonNode;
 
 /** Stored scenario hashes that differ from the current hash of their cell but are known to denote the same scenario. */
 final class KnownHashes {
@@ -40,7 +41,7 @@ final class KnownHashes {
 
     /** Returns whether a row's other hash is due to an edit, because neither another release nor a moved class path explains it. */
     boolean isEdited(Cell cell, JsonNode row) {
-        String version = row.path("lockstepVersion").asText();
+        String version = JsonNodes.text(row.path("lockstepVersion"));
         return mayBeEdited
                 && version.equals(LockstepVersion.current())
                 && LockstepVersion.namesCommit(version)
@@ -56,7 +57,7 @@ final class KnownHashes {
      * its cell and the cell's other rows.
      */
     boolean covers(Cell cell, JsonNode row) {
-        String hash = row.path("scenarioHash").asText();
+        String hash = JsonNodes.text(row.path("scenarioHash"));
         if (verified.contains(List.of(cell.index(), hash))) {
             return true;
         }
@@ -64,6 +65,6 @@ final class KnownHashes {
                 && row.path("cell").asInt(-1) == cell.index()
                 && row.path("parameters").equals(LockstepMapper.json().toTree(cell.parameters()))
                 && hash.equals(trusted.computeIfAbsent(
-                        List.of(cell.index(), row.path("lockstepVersion").asText()), first -> hash));
+                        List.of(cell.index(), JsonNodes.text(row.path("lockstepVersion"))), first -> hash));
     }
 }

@@ -1,12 +1,13 @@
 package dev.lockstep.sweep;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.data.JsonNodes;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Describes how a sweep plan differs from the plan stored in a directory. */
 final class PlanChanges {
@@ -39,8 +40,8 @@ final class PlanChanges {
             compare("the parameter ", valuesByPath(before), valuesByPath(now));
         } else if (before.isObject() && now.isObject()) {
             Set<String> names = new LinkedHashSet<>();
-            before.fieldNames().forEachRemaining(names::add);
-            now.fieldNames().forEachRemaining(names::add);
+            before.propertyNames().forEach(names::add);
+            now.propertyNames().forEach(names::add);
             String start = path.isEmpty() || path.endsWith(" ") ? path : path + ".";
             names.forEach(name -> compare(start + name, before.path(name), now.path(name)));
         } else {
@@ -50,11 +51,11 @@ final class PlanChanges {
 
     private static JsonNode valuesByPath(JsonNode axes) {
         ObjectNode byPath = JsonNodeFactory.instance.objectNode();
-        axes.forEach(axis -> byPath.set(axis.path("path").asText(), axis.path("values")));
+        axes.forEach(axis -> byPath.set(JsonNodes.text(axis.path("path")), axis.path("values")));
         return byPath;
     }
 
     private static String text(JsonNode node) {
-        return node.isMissingNode() ? "unset" : node.isTextual() ? node.textValue() : node.toString();
+        return node.isMissingNode() ? "unset" : node.isString() ? node.stringValue(null) : node.toString();
     }
 }

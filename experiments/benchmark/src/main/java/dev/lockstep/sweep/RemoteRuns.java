@@ -1,9 +1,9 @@
 package dev.lockstep.sweep;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Throwables;
 import dev.lockstep.check.FailedCode;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.JsonNodes;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.metric.MetricConstants;
 import dev.lockstep.node.Internal;
@@ -20,6 +20,7 @@ import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Executes the runs of a sweep in other JVMs. A request contains every input of its runs and a response contains every
@@ -78,11 +79,11 @@ public final class RemoteRuns implements RunExecutor {
 
     private SweepRun read(JsonNode response) {
         if (response.has(REJECTION)) {
-            throw new InvalidInputException(response.path(REJECTION).asText());
+            throw new InvalidInputException(JsonNodes.text(response.path(REJECTION)));
         }
         JsonNode failure = response.path(FAILURE);
-        if (failure.isTextual()) {
-            String trace = failure.textValue();
+        if (failure.isString()) {
+            String trace = failure.stringValue(null);
             throw new IllegalStateException(
                     trace.lines().findFirst().orElse(""), new IllegalStateException("elsewhere: " + trace));
         }
@@ -121,18 +122,18 @@ public final class RemoteRuns implements RunExecutor {
         StringJoiner lines = new StringJoiner("\n");
         try {
             JsonNode fields = LockstepMapper.json().readTree(request);
-            requireVersion(fields.path("lockstepVersion").asText());
-            RunExecutor run = fields.path("experiment").isTextual()
-                    ? new ExperimentRun(experiment(fields.path("experiment").textValue()))
+            requireVersion(JsonNodes.text(fields.path("lockstepVersion")));
+            RunExecutor run = fields.path("experiment").isString()
+                    ? new ExperimentRun(experiment(fields.path("experiment").stringValue(null)))
                     : SIMULATED;
             Cell cell = cell(fields);
             double seconds = 0;
             for (int i = 0; i < fields.path("runs").size() && seconds < 2 * REQUEST_SECONDS; i++) {
                 SweepRun ended = run.carryOut(
-                        fields.path("runs").path(i).intValue(),
+                        fields.path("runs").path(i).intValue(0),
                         cell,
-                        fields.path("seeds").path(i).longValue(),
-                        fields.path("worker").intValue(),
+                        fields.path("seeds").path(i).longValue(0),
+                        fields.path("worker").intValue(0),
                         ProgressListener.NONE);
                 lines.add(RunCodec.write(ended));
                 seconds += ended.result().wallSeconds();
@@ -167,16 +168,16 @@ public final class RemoteRuns implements RunExecutor {
         fields.path("parameters")
                 .properties()
                 .forEach(
-                        field -> parameters.put(field.getKey(), field.getValue().textValue()));
+                        field -> parameters.put(field.getKey(), field.getValue().stringValue(null)));
         MetricSelection metrics = MetricSelection.NONE.withSampledAmong(
-                name -> fields.path("inspectsMemory").asBoolean());
+                name -> fields.path("inspectsMemory").asBoolean(false));
         for (JsonNode constant : fields.path("metrics")) {
-            metrics = MetricConstants.with(metrics, constant.asText());
+            metrics = MetricConstants.with(metrics, JsonNodes.text(constant));
         }
         return new Cell(
-                fields.path("cell").intValue(),
+                fields.path("cell").intValue(0),
                 parameters,
                 metrics.applyTo(ScenarioTree.of(fields.path("scenario")).bind()),
-                fields.path("scenarioHash").textValue());
+                fields.path("scenarioHash").stringValue(null));
     }
 }

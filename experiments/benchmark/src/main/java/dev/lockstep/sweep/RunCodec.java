@@ -1,8 +1,7 @@
 package dev.lockstep.sweep;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.JsonNodes;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.measure.LatencyOverTime;
@@ -19,6 +18,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Converts the runs of a sweep to and from JSON in two forms. The short form, used in {@code runs.jsonl}, does not
@@ -109,7 +110,7 @@ final class RunCodec {
                 full,
                 (ObjectNode) full.get(RESULT),
                 capsule.isObject() ? Capsule.read("run=" + index, capsule) : null,
-                full.path("worker").asInt());
+                full.path("worker").asInt(0));
     }
 
     /**
@@ -146,7 +147,7 @@ final class RunCodec {
     }
 
     private static String otherRelease(JsonNode row) {
-        String version = row.path("lockstepVersion").asText();
+        String version = JsonNodes.text(row.path("lockstepVersion"));
         return version.isEmpty() || version.equals(LockstepVersion.current())
                 ? ""
                 : ", or lockstep " + version + " simulated it differently: use one release for all runs of a sweep";
@@ -160,7 +161,7 @@ final class RunCodec {
      */
     private boolean isSameScenario(int index, RunResult stored, JsonNode row) {
         Cell cell = plan.cellOf(index);
-        String hash = row.path("scenarioHash").asText();
+        String hash = JsonNodes.text(row.path("scenarioHash"));
         if (hash.equals(cell.scenarioHash()) || known.covers(cell, row)) {
             return true;
         }

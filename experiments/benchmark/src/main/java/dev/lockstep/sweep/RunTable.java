@@ -1,25 +1,24 @@
 package dev.lockstep.sweep;
 
-import com.fasterxml.jackson.databind.MappingIterator;
-import com.fasterxml.jackson.databind.RuntimeJsonMappingException;
-import com.fasterxml.jackson.dataformat.csv.CsvMapper;
-import com.fasterxml.jackson.dataformat.csv.CsvParser;
 import com.google.common.base.Splitter;
 import dev.lockstep.check.FailedCode;
 import dev.lockstep.data.InvalidInputException;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.MappingIterator;
+import tools.jackson.dataformat.csv.CsvMapper;
+import tools.jackson.dataformat.csv.CsvReadFeature;
 
 /** Parses {@code runs.csv} in the format of {@link RunsCsvRow}. */
 final class RunTable {
 
     private static final CsvMapper MAPPER =
-            CsvMapper.builder().enable(CsvParser.Feature.WRAP_AS_ARRAY).build();
+            CsvMapper.builder().enable(CsvReadFeature.WRAP_AS_ARRAY).build();
     private static final String CELL = "cell";
 
     private final Path file;
@@ -58,7 +57,7 @@ final class RunTable {
                 line++;
                 runs.add(table.run(line, rows.next()));
             }
-        } catch (RuntimeJsonMappingException | IOException e) {
+        } catch (JacksonException e) {
             throw new InvalidInputException(
                     "file=" + file + " line " + (line + 1) + " cannot be read: "
                             + String.valueOf(e.getMessage()).lines().findFirst().orElse(""),

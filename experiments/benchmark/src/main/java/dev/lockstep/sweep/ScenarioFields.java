@@ -1,11 +1,11 @@
 package dev.lockstep.sweep;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.Suggestions;
 import dev.lockstep.scenario.ScenarioTree;
 import java.util.ArrayList;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The fields of a scenario and its experiment, including defaults, accessed by path.
@@ -39,7 +39,7 @@ record ScenarioFields(JsonNode tree, ScenarioTree written) {
     /** Returns the value of a field as text. */
     String value(String path) {
         JsonNode node = find(path);
-        return node.isTextual() ? node.textValue() : node.toString();
+        return node.isString() ? node.stringValue(null) : node.toString();
     }
 
     /**
@@ -54,7 +54,7 @@ record ScenarioFields(JsonNode tree, ScenarioTree written) {
             JsonNode next = child(node, step);
             if (next.isMissingNode()) {
                 List<String> known = new ArrayList<>();
-                node.fieldNames().forEachRemaining(known::add);
+                node.propertyNames().forEach(known::add);
                 throw new InvalidInputException(option + " names " + path + ", which is not a scenario field: "
                         + (known.isEmpty() ? step + " does not exist in " + node : Suggestions.unknown(step, known)));
             }

@@ -1,11 +1,12 @@
 package dev.lockstep.sweep;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.JsonNodes;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Replaces the preset settings in a constraint with their values. The expression language cannot look them up, because
@@ -80,8 +81,9 @@ final class SettingValues {
 
     private static String literal(List<JsonNode> notations, boolean hasUnits) {
         JsonNode value = notations.get(hasUnits ? notations.size() - 1 : 0);
-        return value.isTextual() && Quantity.DURATION.amount(value.asText()).isPresent()
-                ? Long.toString(Quantity.DURATION.parse(value.asText()))
+        return value.isString()
+                        && Quantity.DURATION.amount(JsonNodes.text(value)).isPresent()
+                ? Long.toString(Quantity.DURATION.parse(JsonNodes.text(value)))
                 : value.toString();
     }
 }

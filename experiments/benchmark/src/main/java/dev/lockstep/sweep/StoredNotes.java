@@ -1,8 +1,7 @@
 package dev.lockstep.sweep;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.JsonNodes;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.RecordClass;
@@ -19,6 +18,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.function.Consumer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Reads what only {@code runs.jsonl} records of stored runs: their notes, and whether they were checked. */
 @Internal
@@ -63,7 +64,7 @@ public final class StoredNotes {
 
     private static void add(JsonNode row, String cell, NoteCounts noteCounts) {
         List<String> ofScenario = new ArrayList<>();
-        row.path("notes").forEach(note -> ofScenario.add(note.asText()));
+        row.path("notes").forEach(note -> ofScenario.add(JsonNodes.text(note)));
         if (row.path("result") instanceof ObjectNode result) {
             boolean held = result.path("violations").isEmpty();
             result.retain(RecordClass.of(RunNotes.class).components().stream()

@@ -1,6 +1,5 @@
 package dev.lockstep.sweep;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Iterators;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.Cause;
@@ -16,6 +15,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import tools.jackson.databind.JsonNode;
 
 /** The verdicts of the runs in a sweep's directory. */
 @Internal

@@ -1,6 +1,5 @@
 package dev.lockstep.threshold;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.measure.ErrorBudget;
@@ -28,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A set of bounds on metrics, such as {@code latency.p95<500ms}. Every run in which no check failed must meet all of

@@ -1,9 +1,9 @@
 package dev.lockstep.tuning;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.control.search.Domain;
 import dev.lockstep.control.search.ValueKind;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.JsonNodes;
 import dev.lockstep.node.Internal;
 import dev.lockstep.preset.AssignedSettings;
 import dev.lockstep.scenario.Scenario;
@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A scenario field that the search may change.
@@ -56,7 +57,8 @@ public record Parameter(String path, String start, String values) {
         String path = text.substring(0, equals).trim();
         String values = text.substring(equals + 1).trim();
         JsonNode start = find(text, new Parameter(path, "", values), tree, hints);
-        Parameter parameter = new Parameter(path, start.isValueNode() ? start.asText() : start.toString(), values);
+        Parameter parameter =
+                new Parameter(path, start.isValueNode() ? JsonNodes.text(start) : start.toString(), values);
         parameter.requireUsable(text, start, tree);
         return parameter.normalized().redacted();
     }
@@ -137,7 +139,7 @@ public record Parameter(String path, String start, String values) {
 
     private static String allowed(JsonNode start) {
         for (ValueKind scale : ValueKind.values()) {
-            if (scale.parse(start.asText()).isPresent()) {
+            if (scale.parse(JsonNodes.text(start)).isPresent()) {
                 return "a range of " + scale.description();
             }
         }
@@ -149,7 +151,7 @@ public record Parameter(String path, String start, String values) {
         List<JsonNode> notations = tree.valueOf(parameter.path());
         if (!notations.isEmpty()) {
             return notations.stream()
-                    .filter(value -> parameter.hasNotationOf(value.asText()))
+                    .filter(value -> parameter.hasNotationOf(JsonNodes.text(value)))
                     .findFirst()
                     .orElse(notations.get(0));
         }

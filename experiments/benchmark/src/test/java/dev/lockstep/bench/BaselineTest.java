@@ -2,12 +2,12 @@ package dev.lockstep.bench;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.sweep.Seeds;
 import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 class BaselineTest {
 

@@ -44,7 +44,7 @@ class BenchSuiteTest {
         assertThat(standard.cases().stream().map(BenchCase::category).distinct())
                 .containsExactly("coordination", "latency", "throughput", "scalability", "faults", "stress", "scale");
         assertThat(standard.cases().stream()
-                        .map(one -> one.scenario().get("protocol").textValue())
+                        .map(one -> one.scenario().get("protocol").stringValue(null))
                         .distinct())
                 .contains("raft", "pbft", "rumor", "anti-entropy", "swim", "broadcast");
         assertThat(standard.cases())

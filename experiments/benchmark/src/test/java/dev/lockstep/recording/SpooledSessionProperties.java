@@ -127,7 +127,7 @@ class SpooledSessionProperties {
 
         @Override
         public void run(RunLine line) {
-            assertThat(line.result().path("fingerprint").asText()).isEqualTo(line.fingerprint());
+            assertThat(line.result().path("fingerprint").asString("")).isEqualTo(line.fingerprint());
             runs.add(line.number());
             lines++;
         }

@@ -3,7 +3,6 @@ package dev.lockstep.sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.scenario.Scenario;
@@ -23,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 @Tag("ci")
 class SweepFolderTest {
@@ -96,7 +96,7 @@ class SweepFolderTest {
                                     .map(row -> row + "\n")
                                     .toList()));
         }
-        assertThat(read(broken.resolve("sweep.json")).get("complete").booleanValue())
+        assertThat(read(broken.resolve("sweep.json")).get("complete").booleanValue(false))
                 .isFalse();
     }
 
@@ -115,7 +115,7 @@ class SweepFolderTest {
         try (SweepFolder files = SweepFolders.create(stopped, plan)) {
             files.finish(execution.get().run(files::completed));
         }
-        assertThat(read(stopped.resolve("sweep.json")).get("complete").booleanValue())
+        assertThat(read(stopped.resolve("sweep.json")).get("complete").booleanValue(false))
                 .isFalse();
         assertThat(Files.readAllLines(stopped.resolve("runs.jsonl"))).hasSize(1);
         assertThat(Files.readAllLines(stopped.resolve("cells.csv"))).anyMatch(line -> line.startsWith("0,3,null,1,0,"));
@@ -146,22 +146,22 @@ class SweepFolderTest {
     void anObjectHasWhatItTakesToRepeatTheRun() throws IOException {
         Path kept = keep(sweep(), "kept");
         JsonNode plan = read(kept.resolve("sweep.json"));
-        assertThat(plan.get("complete").booleanValue()).isTrue();
-        assertThat(plan.get("seeds").textValue()).isEqualTo("1..2");
+        assertThat(plan.get("complete").booleanValue(false)).isTrue();
+        assertThat(plan.get("seeds").stringValue(null)).isEqualTo("1..2");
         for (String line : Files.readAllLines(kept.resolve("runs.jsonl"))) {
             JsonNode object = LockstepMapper.json().readTree(line);
             ScenarioTree base = ScenarioTree.of(plan.get("scenario"));
             Sweep again = Sweep.of(base)
-                    .seeds(object.get("seed").longValue(), object.get("seed").longValue());
+                    .seeds(object.get("seed").longValue(0), object.get("seed").longValue(0));
             object.get("parameters")
                     .properties()
                     .forEach(parameter ->
-                            again.axis(parameter.getKey(), parameter.getValue().textValue()));
+                            again.axis(parameter.getKey(), parameter.getValue().stringValue(null)));
             again.run(run -> {
                 assertThat(run.result().fingerprint())
-                        .isEqualTo(object.get("result").get("fingerprint").textValue());
+                        .isEqualTo(object.get("result").get("fingerprint").stringValue(null));
                 assertThat(run.cell().scenarioHash())
-                        .isEqualTo(object.get("scenarioHash").textValue());
+                        .isEqualTo(object.get("scenarioHash").stringValue(null));
                 assertThat(LockstepMapper.json().toTree(run.faults())).isEqualTo(object.get("faults"));
             });
             assertThat(object.get("result").has("wallSeconds")).isFalse();

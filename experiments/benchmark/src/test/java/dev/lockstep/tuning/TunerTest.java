@@ -46,7 +46,7 @@ class TunerTest {
         assertThat(tuner.run().failures())
                 .hasSizeGreaterThan(inSearch)
                 .allMatch(
-                        capsule -> capsule.scenario().at("/options/breakAfter").intValue() < 4096);
+                        capsule -> capsule.scenario().at("/options/breakAfter").intValue(0) < 4096);
         ParameterEffects.Sample sample = tuner.effects().sample();
         assertThat(sample.failed()).isPositive().isEqualTo(30 - sample.measured());
     }

@@ -1,6 +1,5 @@
 package dev.lockstep.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.CharMatcher;
 import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;
@@ -24,6 +23,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Explains the topics of {@code lockstep help}. It has no descriptions of its own: they come from the parser, the
@@ -52,9 +52,9 @@ final class HelpTopics {
         fields.forEach(field -> field.spellings().forEach(name -> bySpelling.put(key(name), field)));
         for (JsonNode check : JsonNodes.ofResource(HelpTopics.class, "checks.json")) {
             declare(
-                    List.of(check.path("name").asText()),
-                    check.path("kind").asText(),
-                    check.path("description").asText().lines().toList());
+                    List.of(JsonNodes.text(check.path("name"))),
+                    JsonNodes.text(check.path("kind")),
+                    JsonNodes.text(check.path("description")).lines().toList());
         }
         for (ListCommand.Topic topic : ListCommand.Topic.values()) {
             if (topic != ListCommand.Topic.FAULTS) {
@@ -120,12 +120,12 @@ final class HelpTopics {
     }
 
     private void addMetric(JsonNode metric) {
-        List<String> names = new ArrayList<>(List.of(metric.path("name").asText()));
-        metric.path("aliases").forEach(alias -> names.add(alias.asText()));
+        List<String> names = new ArrayList<>(List.of(JsonNodes.text(metric.path("name"))));
+        metric.path("aliases").forEach(alias -> names.add(JsonNodes.text(alias)));
         List<String> lines = Stream.of("definition", "unit", "better")
-                .map(property -> property + ": " + metric.path(property).asText())
+                .map(property -> property + ": " + JsonNodes.text(metric.path(property)))
                 .toList();
-        declare(names, "metric, " + metric.path("scope").asText(), lines);
+        declare(names, "metric, " + JsonNodes.text(metric.path("scope")), lines);
     }
 
     private void addChecks(Protocol<?> protocol) {

@@ -1,9 +1,9 @@
 package dev.lockstep.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.byzantine.Behaviours;
 import dev.lockstep.cli.CommandSession.SharedOption;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.JsonNodes;
 import dev.lockstep.data.Suggestions;
 import dev.lockstep.protocol.ByzantineBehaviour;
 import dev.lockstep.protocol.Protocol;
@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
 
 /** Implements {@code lockstep list} and its topics. */
 @Command(
@@ -129,7 +130,8 @@ final class ListCommand extends Subcommand {
         List<Item> items = new ArrayList<>();
         for (JsonNode kind : schema.at("/$defs/Fault/oneOf")) {
             for (Map.Entry<String, JsonNode> fault : kind.path("properties").properties()) {
-                JsonNode type = schema.at(fault.getValue().path("$ref").asText().substring(1));
+                JsonNode type =
+                        schema.at(JsonNodes.text(fault.getValue().path("$ref")).substring(1));
                 items.add(new Item(fault.getKey(), fields(type)));
             }
         }
@@ -138,9 +140,8 @@ final class ListCommand extends Subcommand {
 
     private static String fields(JsonNode type) {
         List<String> required = new ArrayList<>();
-        type.path("required").forEach(field -> required.add(field.asText()));
-        type.path("allOf")
-                .forEach(choice -> required.add(choice.at("/anyOf/0/required/0").asText()));
+        type.path("required").forEach(field -> required.add(JsonNodes.text(field)));
+        type.path("allOf").forEach(choice -> required.add(JsonNodes.text(choice.at("/anyOf/0/required/0"))));
         boolean repeats = type.path("properties").has("every");
         return type.path("properties").properties().stream()
                 .map(Map.Entry::getKey)

@@ -1,6 +1,5 @@
 package dev.lockstep.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Streams;
@@ -13,6 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A field of scenario files, as their JSON Schema describes it.
@@ -31,7 +31,7 @@ record ScenarioField(String protocol, List<String> path, List<JsonNode> forms) {
         List<ScenarioField> all = new ArrayList<>();
         new ScenarioField("", List.of(), List.of(root)).addDescendants(root, all);
         for (JsonNode rule : root.path("allOf")) {
-            String protocol = rule.at("/if/properties/protocol/const").asText();
+            String protocol = JsonNodes.text(rule.at("/if/properties/protocol/const"));
             new ScenarioField(protocol, List.of("options"), forms(root, rule.at("/then/properties/options")))
                     .addDescendants(root, all);
             JsonNode action = rule.at("/then/properties/administration/items/properties/action");
@@ -59,13 +59,13 @@ record ScenarioField(String protocol, List<String> path, List<JsonNode> forms) {
     private static List<JsonNode> forms(JsonNode root, JsonNode schema) {
         List<JsonNode> forms = new ArrayList<>(List.of(schema));
         if (schema.has("$ref")) {
-            forms.addAll(forms(root, root.at(schema.path("$ref").asText().substring(1))));
+            forms.addAll(forms(root, root.at(JsonNodes.text(schema.path("$ref")).substring(1))));
         }
         Streams.concat(
                         Stream.of(schema.path("items"), schema.path("additionalProperties"))
                                 .filter(JsonNode::isObject),
-                        JsonNodes.values(schema.path("anyOf")),
-                        JsonNodes.values(schema.path("oneOf")))
+                        schema.path("anyOf").valueStream(),
+                        schema.path("oneOf").valueStream())
                 .forEach(choice -> forms.addAll(forms(root, choice)));
         return forms;
     }
@@ -108,16 +108,14 @@ record ScenarioField(String protocol, List<String> path, List<JsonNode> forms) {
     /** Returns whether it is a list or a map, so that a path into it needs an index or a key. */
     boolean isCollection() {
         return forms.stream()
-                .anyMatch(form -> form.path("type").asText().equals("array")
+                .anyMatch(form -> JsonNodes.text(form.path("type")).equals("array")
                         || form.has("items")
                         || form.path("additionalProperties").isObject());
     }
 
     /** Returns the words that it accepts, such as the constants of an enum. */
     Stream<String> values() {
-        return forms.stream()
-                .flatMap(form -> JsonNodes.values(form.path("enum")))
-                .map(JsonNode::asText);
+        return forms.stream().flatMap(form -> form.path("enum").valueStream()).map(JsonNodes::text);
     }
 
     /** Returns the names of its own fields. */
@@ -127,8 +125,7 @@ record ScenarioField(String protocol, List<String> path, List<JsonNode> forms) {
 
     /** Returns its description, followed by a line for each constant of an enum. A third-party option has none. */
     List<String> description() {
-        return keyword("description")
-                .asText()
+        return JsonNodes.text(keyword("description"))
                 .replaceFirst(DERIVED + ".*", "")
                 .lines()
                 .toList();
@@ -136,8 +133,7 @@ record ScenarioField(String protocol, List<String> path, List<JsonNode> forms) {
 
     /** Returns its default as YAML, or in words if it is derived. It is empty if the field has none. */
     String defaultText() {
-        Matcher derived = Pattern.compile(DERIVED + "(.*)\\.")
-                .matcher(keyword("description").asText());
+        Matcher derived = Pattern.compile(DERIVED + "(.*)\\.").matcher(JsonNodes.text(keyword("description")));
         if (derived.find()) {
             return derived.group(1);
         }
@@ -159,9 +155,9 @@ record ScenarioField(String protocol, List<String> path, List<JsonNode> forms) {
     List<String> facts() {
         // in the schema, a duration is a string with a pattern that lists the units
         Stream<String> types = forms.stream()
-                .map(form -> form.path("pattern").asText().contains("|ms|")
+                .map(form -> JsonNodes.text(form.path("pattern")).contains("|ms|")
                         ? "duration"
-                        : form.path("type").asText())
+                        : JsonNodes.text(form.path("type")))
                 .filter(type -> !type.isEmpty() && members().findAny().isEmpty())
                 .limit(1);
         return Stream.concat(

@@ -105,7 +105,7 @@ record TypedGrid(
     /** Names an arm after its scenario, or after its file if that name is missing or shared. */
     private String name(List<ScenarioTree> trees, int index) {
         List<String> names = trees.stream()
-                .map(tree -> tree.toJson().path("name").asText("unnamed"))
+                .map(tree -> tree.toJson().path("name").asString("unnamed"))
                 .toList();
         String name = names.get(index);
         return !name.equals("unnamed") && Collections.frequency(names, name) == 1 ? name : scenarios.get(index);

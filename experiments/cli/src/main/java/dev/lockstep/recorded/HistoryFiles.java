@@ -1,7 +1,5 @@
 package dev.lockstep.recorded;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import dev.lockstep.check.History;
 import dev.lockstep.check.History.Entry;
 import dev.lockstep.protocol.InitialRecords;
@@ -18,6 +16,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.StreamWriteFeature;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.core.json.JsonFactory;
 
 /** Writes the operation history of a run as JSON Lines, and as EDN for Jepsen's checkers. */
 public final class HistoryFiles {
@@ -72,7 +75,7 @@ public final class HistoryFiles {
 
     private interface Form {
 
-        HistoryLines.Sink on(Writer writer) throws IOException;
+        HistoryLines.Sink on(Writer writer);
     }
 
     private static void write(Path file, HistoryLines lines, Form form) {
@@ -82,41 +85,42 @@ public final class HistoryFiles {
                 lines.writeTo(form.on(writer));
             } catch (UncheckedIOException e) {
                 throw e.getCause();
+            } catch (JacksonIOException e) {
+                throw e.getCause();
             }
             writer.flush();
         });
     }
 
-    private static HistoryLines.Sink json(Writer writer) throws IOException {
-        JsonGenerator json = new JsonFactory().createGenerator(writer).setRootValueSeparator(null);
-        json.disable(JsonGenerator.Feature.FLUSH_PASSED_TO_STREAM);
+    private static HistoryLines.Sink json(Writer writer) {
+        JsonGenerator json = JsonFactory.builderWithJackson2Defaults()
+                .rootValueSeparator("")
+                .disable(StreamWriteFeature.FLUSH_PASSED_TO_STREAM)
+                .build()
+                .createGenerator(ObjectWriteContext.empty(), writer);
         return (index, timeNanos, process, ended, operation) -> {
-            try {
-                json.writeStartObject();
-                json.writeNumberField("index", index);
-                json.writeNumberField("time", timeNanos);
-                json.writeNumberField("process", process);
-                json.writeNumberField("client", operation.client());
-                json.writeStringField("type", HistoryLines.type(operation, ended));
-                json.writeStringField("f", HistoryLines.function(operation.operation()));
-                json.writeStringField("key", HistoryLines.key(operation.operation()));
-                json.writeFieldName("value");
-                write(json, HistoryLines.value(operation, ended));
-                if (isMismatch(operation, ended)) {
-                    json.writeStringField("found", HistoryLines.found(operation));
-                } else if (isFailed(operation, ended)) {
-                    json.writeStringField("error", "failed");
-                }
-                json.writeEndObject();
-                json.writeRaw('\n');
-                json.flush();
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
+            json.writeStartObject();
+            json.writeNumberProperty("index", index);
+            json.writeNumberProperty("time", timeNanos);
+            json.writeNumberProperty("process", process);
+            json.writeNumberProperty("client", operation.client());
+            json.writeStringProperty("type", HistoryLines.type(operation, ended));
+            json.writeStringProperty("f", HistoryLines.function(operation.operation()));
+            json.writeStringProperty("key", HistoryLines.key(operation.operation()));
+            json.writeName("value");
+            write(json, HistoryLines.value(operation, ended));
+            if (isMismatch(operation, ended)) {
+                json.writeStringProperty("found", HistoryLines.found(operation));
+            } else if (isFailed(operation, ended)) {
+                json.writeStringProperty("error", "failed");
             }
+            json.writeEndObject();
+            json.writeRaw('\n');
+            json.flush();
         };
     }
 
-    private static void write(JsonGenerator json, @Nullable Object value) throws IOException {
+    private static void write(JsonGenerator json, @Nullable Object value) {
         if (value instanceof List<?> pair) {
             json.writeStartArray();
             for (Object item : pair) {

@@ -1,15 +1,7 @@
 package dev.lockstep.recorded;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.json.JsonReadFeature;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.MappingIterator;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.TextLimits;
-import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
@@ -24,6 +16,13 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonReadFeature;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.MappingIterator;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Parses a history in any supported format: JSON, EDN or Jepsen log lines. */
 final class HistoryText {
@@ -55,6 +54,7 @@ final class HistoryText {
                     JsonReadFeature.ALLOW_YAML_COMMENTS,
                     JsonReadFeature.ALLOW_TRAILING_COMMA,
                     JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
+            .configureForJackson2()
             .build();
 
     private final List<RecordedEvent> events = new ArrayList<>();
@@ -81,7 +81,7 @@ final class HistoryText {
             return normalized(JSON.readerFor(Object.class)
                     .with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
                     .readValue(text));
-        } catch (JsonProcessingException notJson) {
+        } catch (JacksonException notJson) {
             EdnReader reader = new EdnReader(text, 1);
             Object value = reader.next();
             if (reader.hasNext()) {
@@ -134,18 +134,16 @@ final class HistoryText {
         try (MappingIterator<Map<String, @Nullable Object>> values =
                 JSON.readerForMapOf(Object.class).readValues(text)) {
             while (values.hasNextValue()) {
-                line = values.getParser().currentTokenLocation().getLineNr();
+                line = values.parser().currentTokenLocation().getLineNr();
                 Map<String, @Nullable Object> fields = values.nextValue();
                 if (fields == null) {
                     throw new InvalidInputException("line " + line + ": must be an object, but is null");
                 }
                 add(line, fields);
             }
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             int at = e.getLocation() == null ? line : e.getLocation().getLineNr();
             throw new InvalidInputException("line " + at + ": " + TextLimits.reason(e), e);
-        } catch (IOException e) {
-            throw new IllegalStateException("unexpected I/O error while reading a string", e);
         }
     }
 

@@ -2,9 +2,6 @@ package dev.lockstep.story;
 
 import static dev.lockstep.node.TimeUnits.NANOS_PER_MICRO;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.node.Message;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.state.ContentText;
@@ -12,6 +9,9 @@ import dev.lockstep.trace.Dispatch;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Exports a run in Chrome's trace event JSON format, which Perfetto opens. Nodes become threads, messages become flow

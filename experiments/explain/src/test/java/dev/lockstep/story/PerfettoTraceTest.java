@@ -2,7 +2,6 @@ package dev.lockstep.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Scenario;
@@ -14,6 +13,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 class PerfettoTraceTest {
 
@@ -41,19 +41,19 @@ class PerfettoTraceTest {
         List<Long> events = new ArrayList<>();
         double sent = 0;
         for (JsonNode event : trace.path("traceEvents")) {
-            double start = event.path("ts").asDouble();
-            switch (event.path("ph").asText()) {
+            double start = event.path("ts").asDouble(0);
+            switch (event.path("ph").asString("")) {
                 case "X" -> {
-                    double end = start + event.path("dur").asDouble();
+                    double end = start + event.path("dur").asDouble(0);
                     assertThat(start)
-                            .isGreaterThan(ends.getOrDefault(event.path("tid").asInt(), -1.0))
+                            .isGreaterThan(ends.getOrDefault(event.path("tid").asInt(0), -1.0))
                             .isLessThan(end);
-                    ends.put(event.path("tid").asInt(), end);
-                    events.add(event.path("args").path("event").asLong());
+                    ends.put(event.path("tid").asInt(0), end);
+                    events.add(event.path("args").path("event").asLong(0));
                 }
                 case "s" -> sent = start;
                 case "f" -> assertThat(start).isGreaterThan(sent);
-                default -> assertThat(event.path("ph").asText()).isIn("M", "i");
+                default -> assertThat(event.path("ph").asString("")).isIn("M", "i");
             }
         }
         assertThat(events)

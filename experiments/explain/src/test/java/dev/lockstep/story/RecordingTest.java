@@ -3,7 +3,6 @@ package dev.lockstep.story;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.scenario.ProgressListener;
@@ -22,6 +21,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 class RecordingTest {
 
@@ -135,10 +135,10 @@ class RecordingTest {
                 LockstepMapper.json().readTree(written("run.json")).path("traceEvents")) {
             assertThat(event.hasNonNull("ph") && event.hasNonNull("pid") && event.hasNonNull("tid"))
                     .isTrue();
-            if (event.path("ph").asText().equals("s")) {
-                begun.add(event.path("id").asLong());
-            } else if (event.path("ph").asText().equals("f")) {
-                ended.add(event.path("id").asLong());
+            if (event.path("ph").asString("").equals("s")) {
+                begun.add(event.path("id").asLong(0));
+            } else if (event.path("ph").asString("").equals("f")) {
+                ended.add(event.path("id").asLong(0));
             }
         }
         assertThat(begun).isNotEmpty().containsExactlyElementsOf(ended);
@@ -152,9 +152,9 @@ class RecordingTest {
         for (int i = 2; i < lines.length; i += 2) {
             String host = lines[i].substring(0, lines[i].indexOf(' '));
             JsonNode clock = LockstepMapper.json().readTree(lines[i].substring(host.length() + 1));
-            assertThat(clock.path(host).asInt()).isEqualTo(seen.merge(host, 1, Integer::sum));
+            assertThat(clock.path(host).asInt(0)).isEqualTo(seen.merge(host, 1, Integer::sum));
             clock.properties()
-                    .forEach(entry -> assertThat(entry.getValue().asInt())
+                    .forEach(entry -> assertThat(entry.getValue().asInt(0))
                             .isLessThanOrEqualTo(seen.getOrDefault(entry.getKey(), 0)));
         }
         assertThat(seen).hasSize(6);

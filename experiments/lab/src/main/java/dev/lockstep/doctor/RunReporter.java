@@ -1,6 +1,5 @@
 package dev.lockstep.doctor;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.EvictingQueue;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.LockstepMapper;
@@ -24,6 +23,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Runs a scenario in a child JVM and reports the hashes of its events, block by block. */
 public final class RunReporter {

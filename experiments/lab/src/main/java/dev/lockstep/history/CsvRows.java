@@ -1,11 +1,11 @@
 package dev.lockstep.history;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.sweep.CsvFile;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** Prints rows as CSV with a header line. */
 public final class CsvRows implements Rows {

@@ -1,6 +1,6 @@
 package dev.lockstep.history;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A named JSON value stored in the run database.

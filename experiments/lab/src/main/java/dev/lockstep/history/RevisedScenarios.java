@@ -1,6 +1,5 @@
 package dev.lockstep.history;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.comparison.FieldDifference;
 import dev.lockstep.history.TrendSeries.Batch;
 import dev.lockstep.store.ChangedDefaults;
@@ -9,6 +8,7 @@ import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import tools.jackson.databind.JsonNode;
 
 /** Continues a trend across a runtime revision that has changed defaults, although its stored scenario then differs. */
 final class RevisedScenarios {

@@ -11,7 +11,7 @@ public interface Rows {
 
     /**
      * Receives one row in column order. Each value is a number, a boolean, a string, a
-     * {@link com.fasterxml.jackson.databind.JsonNode}, an ISO 8601 timestamp string, or null.
+     * {@link tools.jackson.databind.JsonNode}, an ISO 8601 timestamp string, or null.
      */
     void row(List<? extends @Nullable Object> values);
 

@@ -1,8 +1,8 @@
 package dev.lockstep.history;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Streams;
 import dev.lockstep.check.Undecided;
+import dev.lockstep.data.JsonNodes;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.NameOrder;
 import dev.lockstep.node.RuntimeRevision;
@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** Queries for the runs in the run database. */
 final class RunQueries {
@@ -150,7 +151,7 @@ final class RunQueries {
     /** Parses the scenario overrides from their JSON column. */
     static SortedMap<String, String> parameters(String json) {
         SortedMap<String, String> parameters = new TreeMap<>(NameOrder.INSTANCE);
-        fields(json).forEach((name, value) -> parameters.put(name, value.asText()));
+        fields(json).forEach((name, value) -> parameters.put(name, JsonNodes.text(value)));
         return parameters;
     }
 
@@ -197,7 +198,7 @@ final class RunQueries {
 
     private static Map<String, Double> figures(String json) {
         SortedMap<String, Double> figures = new TreeMap<>(MetricOrder.ORDER);
-        fields(json).forEach((name, value) -> figures.put(name, value.doubleValue()));
+        fields(json).forEach((name, value) -> figures.put(name, value.doubleValue(0)));
         figures.keySet().removeIf(name -> name.startsWith(RunLine.REVISION));
         return figures;
     }

@@ -1,7 +1,7 @@
 package dev.lockstep.history;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.node.Internal;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The mean of one metric over the runs of a scenario.

@@ -1,6 +1,5 @@
 package dev.lockstep.history;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.recording.EndLine;
@@ -19,6 +18,7 @@ import java.util.HashSet;
 import java.util.Set;
 import org.duckdb.DuckDBAppender;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** Converts the lines of a spool file into database rows. */
 final class SessionRows implements SpooledSession.Reader, AutoCloseable {

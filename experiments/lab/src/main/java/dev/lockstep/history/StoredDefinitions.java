@@ -1,6 +1,5 @@
 package dev.lockstep.history;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.io.Resources;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.protocol.Metric;
@@ -13,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Finds the revision of each metric of a stored run, which has only {@linkplain RunLine#METRICS_REVISION their sum}. Revisions never
@@ -81,7 +81,7 @@ final class StoredDefinitions {
 
     private static void putAll(JsonNode source, Map<String, Integer> revisions) {
         source.properties()
-                .forEach(field -> revisions.put(field.getKey(), field.getValue().asInt()));
+                .forEach(field -> revisions.put(field.getKey(), field.getValue().asInt(0)));
     }
 
     private static int sum(Map<String, Integer> revisions) {

@@ -6,20 +6,22 @@ import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.Nulls;
-import com.fasterxml.jackson.annotation.PropertyAccessor;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.JsonMappers;
 import dev.lockstep.node.Internal;
 import dev.lockstep.page.Block;
 import dev.lockstep.page.Page;
 import dev.lockstep.store.CommandForm;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.annotation.JsonTypeResolver;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.jsontype.impl.StdTypeResolverBuilder;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * The form in which the run database stores an outcome: the blocks of its page, with the values of every table and chart. They need
@@ -31,28 +33,42 @@ import java.util.function.UnaryOperator;
 @Internal
 public final class StoredPage {
 
-    private static final JsonMapper MAPPER = JsonMapper.builder()
-            .visibility(PropertyAccessor.IS_GETTER, Visibility.NONE)
+    private static final JsonMapper MAPPER = JsonMappers.builder()
+            .changeDefaultVisibility(visible -> visible.withIsGetterVisibility(Visibility.NONE))
             .addMixIn(Block.class, Tagged.class)
             .registerSubtypes(Block.class.getPermittedSubclasses())
-            .defaultPropertyInclusion(JsonInclude.Value.construct(Include.NON_NULL, Include.ALWAYS))
+            .changeDefaultPropertyInclusion(_ -> JsonInclude.Value.construct(Include.NON_NULL, Include.ALWAYS))
             .withConfigOverride(
-                    List.class, lists -> lists.setSetterInfo(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY)))
+                    List.class, lists -> lists.setNullHandling(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY)))
             .build();
 
     @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "block")
+    @JsonTypeResolver(Tags.class)
     private interface Tagged {}
+
+    /** Jackson's own builder calls a method that the annotations of Spark 4.3 and Spring Boot 3.5 lack. */
+    private static final class Tags extends StdTypeResolverBuilder {
+
+        @Override
+        public StdTypeResolverBuilder withSettings(JsonTypeInfo.Value settings) {
+            _idType = settings.getIdType();
+            _includeAs = settings.getInclusionType();
+            _typeProperty = settings.getPropertyName();
+            return this;
+        }
+    }
 
     private StoredPage() {}
 
     /** Returns the JSON of a page, whose commands have no paths of this installation. */
     public static JsonNode of(Page page) {
-        return withTexts(MAPPER.valueToTree(page), CommandForm.current().withoutLocalPaths());
+        return withTexts(
+                MAPPER.convertValue(page, JsonNode.class), CommandForm.current().withoutLocalPaths());
     }
 
     /** Returns the JSON of one block, which the script of the web interface reads too. */
     public static JsonNode of(Block block) {
-        return MAPPER.valueToTree(block);
+        return MAPPER.convertValue(block, JsonNode.class);
     }
 
     /**
@@ -63,7 +79,7 @@ public final class StoredPage {
     public static Page read(String json) {
         try {
             return MAPPER.readValue(json, Page.class);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new InvalidInputException(
                     "the stored page cannot be shown by this release: " + e.getOriginalMessage(), e);
         }
@@ -77,6 +93,6 @@ public final class StoredPage {
                 array.set(i, withTexts(array.get(i), change));
             }
         }
-        return node.isTextual() ? TextNode.valueOf(change.apply(node.textValue())) : node;
+        return node.isString() ? StringNode.valueOf(change.apply(node.stringValue(null))) : node;
     }
 }

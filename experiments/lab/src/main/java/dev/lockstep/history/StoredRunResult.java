@@ -1,7 +1,5 @@
 package dev.lockstep.history;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.AdministrativeAction;
@@ -15,6 +13,8 @@ import dev.lockstep.store.migration.MissingCollections;
 import dev.lockstep.store.migration.StoredVerdicts;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Everything that the run database stores about one run.
@@ -52,7 +52,7 @@ public record StoredRunResult(
 
     /** Binds the result. Missing collections, which an older version lacked or the database omitted for size, become empty. */
     public <R extends Record> R boundResult(Class<R> type, Scenario bound) {
-        ObjectNode whole = result.deepCopy();
+        ObjectNode whole = result.deepCopy().asObject();
         MissingCollections.addTo(whole, type);
         StoredVerdicts.typeResult(whole, Expectations.of(bound.checks()));
         Class<?> actions = Protocols.named(bound.protocol()).actions();

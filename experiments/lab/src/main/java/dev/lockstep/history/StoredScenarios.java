@@ -1,7 +1,6 @@
 package dev.lockstep.history;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.data.JsonNodes;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.metric.CommonMetrics;
 import dev.lockstep.metric.MetricRegistry;
@@ -15,6 +14,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The scenarios in the run database and their metrics, for the duration of one query. */
 final class StoredScenarios {
@@ -47,14 +48,14 @@ final class StoredScenarios {
     /** Returns the registered metrics of a scenario's runs. */
     MetricRegistry metrics(String hash) {
         JsonNode scenario = content(hash);
-        int processes = scenario.path("protocol").asText().equals("server")
-                ? scenario.path("nodes").asInt() + scenario.path("clients").asInt()
+        int processes = JsonNodes.text(scenario.path("protocol")).equals("server")
+                ? scenario.path("nodes").asInt(0) + scenario.path("clients").asInt(0)
                 : 0;
         List<Object> kind = List.of(
                 processes,
                 scenario.path("protocol"),
-                scenario.path("clients").asInt() > 0,
-                scenario.path("groups").asInt() > 1,
+                scenario.path("clients").asInt(0) > 0,
+                scenario.path("groups").asInt(0) > 1,
                 scenario.path("checks"));
         return registries.computeIfAbsent(
                 kind,

@@ -1,6 +1,5 @@
 package dev.lockstep.history;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.comparison.FieldDifference;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.NameOrder;
@@ -18,6 +17,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 
 /** Reads trends from the run database: one for each distinct scenario, whatever its name. */
 final class TrendQueries {

@@ -22,6 +22,7 @@ final class ProtocolClasses {
     /** Libraries whose objects or annotations pass between a protocol and Lockstep or a test. */
     private static final List<String> SHARED = List.of(
             "com.fasterxml",
+            "tools.jackson",
             "com.google.common",
             "org.HdrHistogram",
             "org.apache.commons.math3",

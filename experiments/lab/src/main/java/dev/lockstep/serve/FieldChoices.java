@@ -1,14 +1,15 @@
 package dev.lockstep.serve;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Splitter;
 import com.google.common.collect.Streams;
+import dev.lockstep.data.JsonNodes;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Finds the scenario fields that have a fixed set of values, such as enums and booleans, in the JSON Schema. */
 final class FieldChoices {
@@ -23,7 +24,7 @@ final class FieldChoices {
     Map<String, List<String>> of(String protocol, Set<String> paths) {
         List<JsonNode> roots = new ArrayList<>(List.of(schema));
         for (JsonNode conditional : schema.path("allOf")) {
-            if (conditional.at("/if/properties/protocol/const").asText().equals(protocol)) {
+            if (JsonNodes.text(conditional.at("/if/properties/protocol/const")).equals(protocol)) {
                 roots.add(conditional.path("then"));
             }
         }
@@ -52,7 +53,7 @@ final class FieldChoices {
     /** Resolves references and unions. */
     private Stream<JsonNode> alternatives(JsonNode type) {
         if (type.has("$ref")) {
-            return alternatives(schema.at(type.path("$ref").asText().substring(1)));
+            return alternatives(schema.at(JsonNodes.text(type.path("$ref")).substring(1)));
         }
         JsonNode union = type.path(type.has("oneOf") ? "oneOf" : "anyOf");
         return union.isArray() && !type.has("type")
@@ -63,12 +64,12 @@ final class FieldChoices {
     /** Returns all values of a type, or none if they cannot be listed. */
     private static List<String> values(JsonNode type) {
         if (type.has("const")) {
-            return List.of(type.path("const").asText());
+            return List.of(JsonNodes.text(type.path("const")));
         }
-        return switch (type.path("type").asText()) {
+        return switch (JsonNodes.text(type.path("type"))) {
             case "boolean" -> List.of("true", "false");
             case "null" -> List.of("");
-            default -> Streams.stream(type.path("enum")).map(JsonNode::asText).toList();
+            default -> Streams.stream(type.path("enum")).map(JsonNodes::text).toList();
         };
     }
 }

@@ -1,6 +1,5 @@
 package dev.lockstep.serve;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Lists;
 import dev.lockstep.check.FailedCode;
 import dev.lockstep.data.HeapLimit;
@@ -46,6 +45,7 @@ import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** A run started from the web UI. One worker thread executes it while request threads read its state. */
 final class Job implements ProgressListener {

@@ -1,6 +1,5 @@
 package dev.lockstep.serve;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.google.common.base.Splitter;
 import com.google.common.base.Suppliers;
 import com.google.common.io.Resources;
@@ -10,6 +9,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.lockstep.data.FileConfinement;
 import dev.lockstep.data.HeapLimit;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.JsonNodes;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.recording.HistoryFiles;
 import dev.lockstep.scenario.settings.ScenarioSchema;
@@ -31,6 +31,7 @@ import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /** The HTTP server of the web UI. It serves the page, and a JSON API to browse, start and monitor runs. */
 public final class LabServer implements AutoCloseable {
@@ -221,10 +222,10 @@ public final class LabServer implements AutoCloseable {
 
     private Response handlePost(String path, String body) {
         if (path.equals("/api/dismiss")) {
-            alerts.dismiss(LockstepMapper.json().readTree(body).path("id").asText());
+            alerts.dismiss(JsonNodes.text(LockstepMapper.json().readTree(body).path("id")));
             return Response.json(Map.of("alerts", alerts.newest()));
         } else if (path.equals("/api/stop")) {
-            Job job = job(LockstepMapper.json().readTree(body).path("id").asText());
+            Job job = job(JsonNodes.text(LockstepMapper.json().readTree(body).path("id")));
             job.stop();
             return Response.json(job.view(Integer.MAX_VALUE));
         }

@@ -1,11 +1,10 @@
 package dev.lockstep.serve;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Streams;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.JsonNodes;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.TextFiles;
 import dev.lockstep.metric.MetricRegistry;
@@ -36,6 +35,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.StringNode;
 
 /** Presents a catalog scenario, or a protocol's default scenario, as editable form fields, and validates the submitted values. */
 final class ScenarioForm {
@@ -235,7 +236,7 @@ final class ScenarioForm {
                 addFields(path + "." + item, node.get(item), fields);
             }
         } else if (node.size() <= MAX_ITEMS) {
-            fields.put(path, node.isNull() ? "" : node.isValueNode() ? node.asText() : inYaml(node));
+            fields.put(path, node.isNull() ? "" : node.isValueNode() ? JsonNodes.text(node) : inYaml(node));
         }
     }
 
@@ -243,15 +244,15 @@ final class ScenarioForm {
     private static String inYaml(JsonNode node) {
         if (node.isObject()) {
             return node.properties().stream()
-                    .map(field -> inYaml(TextNode.valueOf(field.getKey())) + ": " + inYaml(field.getValue()))
+                    .map(field -> inYaml(StringNode.valueOf(field.getKey())) + ": " + inYaml(field.getValue()))
                     .collect(Collectors.joining(", ", "{", "}"));
         } else if (node.isArray()) {
             return Streams.stream(node).map(ScenarioForm::inYaml).collect(Collectors.joining(", ", "[", "]"));
         }
-        boolean needsNoQuotes = node.isTextual()
-                && WORD.matcher(node.textValue()).matches()
-                && LockstepMapper.yaml().write(node).strip().equals(node.textValue());
-        return needsNoQuotes ? node.textValue() : node.toString();
+        boolean needsNoQuotes = node.isString()
+                && WORD.matcher(node.stringValue(null)).matches()
+                && LockstepMapper.yaml().write(node).strip().equals(node.stringValue(null));
+        return needsNoQuotes ? node.stringValue(null) : node.toString();
     }
 
     /** Validates a request and attributes each error to its field. */

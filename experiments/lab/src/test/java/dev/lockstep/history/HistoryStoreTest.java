@@ -182,7 +182,7 @@ class HistoryStoreTest {
         }
         try (HistoryStore store = HistoryStore.open(file())) {
             Document found = store.find("baseline", "main").orElseThrow();
-            assertThat(found.content().path("a").doubleValue()).isEqualTo(2.5);
+            assertThat(found.content().path("a").doubleValue(0)).isEqualTo(2.5);
             assertThat(store.documents("baseline")).extracting(Document::name).containsExactly("before", "main");
             assertThat(store.find("note", "main")).isPresent();
         }

@@ -3,7 +3,6 @@ package dev.lockstep.history;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.recording.HistoryFiles;
@@ -24,6 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** What is in the store when processes are killed, or use it at the same time. */
 @Tag("slow")
@@ -122,7 +122,7 @@ class KilledProcessTest {
             database.forEach(
                     row -> {
                         JsonNode result = LockstepMapper.json().readTree(row.getString("result"));
-                        assertThat(result.path("fingerprint").asText()).isEqualTo(row.getString("fingerprint"));
+                        assertThat(result.path("fingerprint").asString("")).isEqualTo(row.getString("fingerprint"));
                         assertThat(row.getInt("figures")).isGreaterThan(20);
                         runs.add(row.getLong("seed") + " " + row.getString("fingerprint"));
                     },

@@ -35,7 +35,9 @@ final class KafkaRaft {
         cluster = Reflected.create(TEST + "$Cluster", WriteLoad.VOTERS, 0, seed);
         scheduler = load.variant() == Variant.UNCHECKED
                 ? Reflected.create(
-                        TEST + "$EventScheduler", cluster.get("random").target(), cluster.get("time").target())
+                        TEST + "$EventScheduler",
+                        cluster.get("random").target(),
+                        cluster.get("time").target())
                 : test.call("schedulerWithDefaultInvariants", cluster.target());
     }
 

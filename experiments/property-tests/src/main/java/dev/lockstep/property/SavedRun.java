@@ -1,6 +1,5 @@
 package dev.lockstep.property;
 
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.lockstep.check.FailedCode;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.property.TriedRuns.TriedRun;
@@ -21,6 +20,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * A run of a failed test, saved as a capsule and a diagram.
@@ -82,7 +82,7 @@ record SavedRun(List<String> trace, List<String> links) {
                     Path project = Path.of("").toAbsolutePath();
                     String path = (file.startsWith(project) ? project.relativize(file) : file).toString();
                     // a JSON string is also a Java literal
-                    TextNode literal = TextNode.valueOf(path.replace(File.separatorChar, '/'));
+                    StringNode literal = StringNode.valueOf(path.replace(File.separatorChar, '/'));
                     links.add("replay   Simulations.replay(Path.of(" + literal + "));");
                     if (CommandForm.current().isAvailable()) {
                         links.add("or       " + command("replay", file, capsule));

@@ -3,7 +3,6 @@ package dev.lockstep.property;
 import static dev.lockstep.scenario.Verdicts.assertPassedExcept;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
@@ -21,6 +20,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Other timeouts stand for changed code: elections take place at other times, and other servers win them. */
 class AnchoredReplayTest {

@@ -1,13 +1,13 @@
 package dev.lockstep.results;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.page.Preformatted;
 import dev.lockstep.scenario.Scenario;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /** Renders a scenario for a page. It is shown in full unless it has a very long trace or fault plan. */
 public final class ScenarioBlock {
@@ -33,8 +33,8 @@ public final class ScenarioBlock {
     }
 
     private static JsonNode shortened(JsonNode node) {
-        if (node.isTextual()) {
-            return TextNode.valueOf(shortened(node.textValue()));
+        if (node.isString()) {
+            return StringNode.valueOf(shortened(node.stringValue(null)));
         } else if (node.isArray()) {
             ArrayNode items = JsonNodeFactory.instance.arrayNode();
             for (int i = 0; i < Math.min(MAX_ITEMS, node.size()); i++) {

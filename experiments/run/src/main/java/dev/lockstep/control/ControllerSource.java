@@ -1,15 +1,8 @@
 package dev.lockstep.control;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.databind.JsonSerializable;
-import com.fasterxml.jackson.databind.SerializerProvider;
-import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.util.TokenBuffer;
 import dev.lockstep.data.UserClasses;
 import dev.lockstep.node.Internal;
-import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
@@ -19,12 +12,18 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.databind.JacksonSerializable;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.jsontype.TypeSerializer;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.util.TokenBuffer;
 
 /**
  * The code of a user's controller: a class name, or a factory of the running program. A factory survives the conversion
  * of a scenario to a tree and back, as in a sweep. In text it becomes a description, which cannot be run.
  */
-public final class ControllerSource extends JsonSerializable.Base {
+public final class ControllerSource extends JacksonSerializable.Base {
 
     private static final String IN_PROCESS = "code in ";
 
@@ -134,7 +133,7 @@ public final class ControllerSource extends JsonSerializable.Base {
 
     @Override
     @Internal
-    public void serialize(JsonGenerator generator, SerializerProvider provider) throws IOException {
+    public void serialize(JsonGenerator generator, SerializationContext provider) {
         if (factory != null && generator instanceof TokenBuffer tree) {
             tree.writeEmbeddedObject(this);
         } else {
@@ -144,8 +143,7 @@ public final class ControllerSource extends JsonSerializable.Base {
 
     @Override
     @Internal
-    public void serializeWithType(JsonGenerator generator, SerializerProvider provider, TypeSerializer types)
-            throws IOException {
+    public void serializeWithType(JsonGenerator generator, SerializationContext provider, TypeSerializer types) {
         serialize(generator, provider);
     }
 

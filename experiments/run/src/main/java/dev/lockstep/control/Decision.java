@@ -1,6 +1,5 @@
 package dev.lockstep.control;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.ImmutableSortedMap;
 import dev.lockstep.data.Default;
 import dev.lockstep.data.NumberFormats;
@@ -11,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * What a controller decided at the end of one window. Results list the decisions, and capsules replay them.

@@ -1,6 +1,5 @@
 package dev.lockstep.control;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.AdministrativeAction;
@@ -12,6 +11,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Collects the changes that a controller requests in one call. They are validated when the decision is applied. */
 @Internal

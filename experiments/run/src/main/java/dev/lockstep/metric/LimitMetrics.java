@@ -1,6 +1,5 @@
 package dev.lockstep.metric;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.measure.Availability;
 import dev.lockstep.network.Topology;
@@ -10,6 +9,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The metrics that depend on the failover limit or the outage limit. Up to revision 2 of {@code outageThresholdSeconds}, those limits

@@ -1,6 +1,5 @@
 package dev.lockstep.metric;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.Suggestions;
 import dev.lockstep.measure.CostListener;
@@ -38,6 +37,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The metrics that a run can report: those common to all protocols, followed by those of {@link Protocol#metrics}.

@@ -1,8 +1,5 @@
 package dev.lockstep.preset;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Splitter;
 import dev.lockstep.data.JsonNodes;
 import java.util.ArrayDeque;
@@ -13,6 +10,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Extracts etcd's settings from the forms in which operators have them: manifests, argument lists, commands and
@@ -59,7 +59,7 @@ final class EtcdForms {
         EtcdForms forms = new EtcdForms();
         forms.read(written, false);
         boolean isBlank =
-                written.isTextual() ? withoutComments(written.asText()).isBlank() : written.isEmpty();
+                written.isString() ? withoutComments(JsonNodes.text(written)).isBlank() : written.isEmpty();
         boolean isForeign = forms.flat.isEmpty()
                 && !isBlank
                 && !normalized(written.toString()).contains("etcd");
@@ -89,8 +89,8 @@ final class EtcdForms {
             readObject(node, isManifest || node.has("apiVersion"));
         } else if (node.isArray()) {
             readList(node, isManifest);
-        } else if (node.isTextual()) {
-            readText(node.asText());
+        } else if (node.isString()) {
+            readText(JsonNodes.text(node));
         }
     }
 
@@ -115,10 +115,10 @@ final class EtcdForms {
             readWords(words, found);
             // alternatives must agree, whereas in a plain sequence the last value wins
             if (hasBranches) {
-                JsonNodes.forEachField(found, this::put);
+                found.forEachEntry(this::put);
             }
         }
-        JsonNodes.forEachField(found, this::put);
+        found.forEachEntry(this::put);
     }
 
     private void readObject(JsonNode object, boolean isManifest) {
@@ -128,10 +128,11 @@ final class EtcdForms {
             valuesOf(object, part).forEach(value -> (value.isArray() ? value : List.of(value)).forEach(command::add));
         }
         readList(command, false);
-        if (object.path("local").isObject() || object.path("kind").asText().equals("ClusterConfiguration")) {
+        if (object.path("local").isObject()
+                || JsonNodes.text(object.path("kind")).equals("ClusterConfiguration")) {
             flat.put(LAUNCHER, "kubeadm");
         }
-        JsonNodes.forEachField(object, (name, value) -> {
+        object.forEachEntry((name, value) -> {
             boolean isComposeAnchor = name.startsWith("x-") && object.has("services");
             if (!isComposeAnchor
                     && !normalized(name).matches(ENVIRONMENT + "|" + COMMAND + "|metadata|status|initcontainers")) {
@@ -142,15 +143,13 @@ final class EtcdForms {
 
     private void readField(String name, JsonNode value, boolean isManifest) {
         String key = normalized(name);
-        if (isModeled(name) || name.equals("replicas") || (name.equals(IMAGE) && value.isTextual())) {
+        if (isModeled(name) || name.equals("replicas") || (name.equals(IMAGE) && value.isString())) {
             put(name, value);
         } else if (REFERENCES.contains(name)) {
-            put(name, value.isTextual() && value.asText().isEmpty() ? flat.nullNode() : value);
+            put(name, value.isString() && JsonNodes.text(value).isEmpty() ? flat.nullNode() : value);
         } else if (name.equals(IMAGE) && value.isObject()) {
-            flat.put(
-                    IMAGE,
-                    value.path("repository").asText() + ":" + value.path("tag").asText());
-        } else if (value.path(IMAGE).asText().matches("(.*/)?etcd(:.*)?")) {
+            flat.put(IMAGE, JsonNodes.text(value.path("repository")) + ":" + JsonNodes.text(value.path("tag")));
+        } else if (JsonNodes.text(value.path(IMAGE)).matches("(.*/)?etcd(:.*)?")) {
             read(value, isManifest);
         } else if (key.matches(ARGUMENTS)) {
             if (key.equals("etcdarg")) {
@@ -160,7 +159,7 @@ final class EtcdForms {
         } else if (key.equals("containers")) {
             readObject(etcdContainer(value), true);
         } else if (key.matches(WRAPPERS)
-                && (value.isContainerNode() || value.asText().matches("(?s)--.*|.*\n.*"))) {
+                && (value.isContainer() || JsonNodes.text(value).matches("(?s)--.*|.*\n.*"))) {
             read(value, isManifest);
         } else if (value.isNull() && name.contains("=")) {
             readScript(name);
@@ -173,9 +172,10 @@ final class EtcdForms {
     }
 
     private static JsonNode etcdContainer(JsonNode containers) {
-        List<JsonNode> matching = JsonNodes.values(containers)
+        List<JsonNode> matching = containers
+                .valueStream()
                 .filter(container -> containers.size() == 1
-                        || container.path("name").asText().equals("etcd"))
+                        || JsonNodes.text(container.path("name")).equals("etcd"))
                 .toList();
         if (matching.size() != 1) {
             throw new IllegalArgumentException("settings.containers must have one container, or one named etcd");
@@ -185,10 +185,9 @@ final class EtcdForms {
 
     private void readEnvironment(JsonNode environment) {
         ObjectNode found = flat.objectNode();
-        JsonNodes.forEachField(
-                environment,
-                (name, value) -> assign(name, value.asText(isModeled(name) ? "<from the shell>" : ""), found));
-        JsonNodes.forEachField(found, this::put);
+        environment.forEachEntry(
+                (name, value) -> assign(name, value.asString(isModeled(name) ? "<from the shell>" : ""), found));
+        found.forEachEntry(this::put);
         if (!environment.isObject()) {
             read(environment, false);
         }
@@ -199,16 +198,16 @@ final class EtcdForms {
         List<String> words = new ArrayList<>();
         for (JsonNode item : items) {
             if (item.has("name") && (item.has("value") || item.has("valueFrom"))) {
-                String value = item.has("value") ? item.path("value").asText("") : "<valueFrom>";
-                words.add(item.path("name").asText() + "=" + value);
-            } else if (item.isContainerNode()) {
+                String value = item.has("value") ? item.path("value").asString("") : "<valueFrom>";
+                words.add(JsonNodes.text(item.path("name")) + "=" + value);
+            } else if (item.isContainer()) {
                 read(item, isManifest);
             } else {
-                words.add(item.asText("").strip());
+                words.add(item.asString("").strip());
             }
         }
         readWords(words, found);
-        JsonNodes.forEachField(found, this::put);
+        found.forEachEntry(this::put);
     }
 
     /** Reads flags and assignments, and skips other words, such as the program. As in etcd, the last value wins. */
@@ -285,7 +284,7 @@ final class EtcdForms {
 
     private void put(String name, JsonNode value) {
         JsonNode before = flat.replace(name, value);
-        if (before != null && isModeled(name) && !before.asText().equals(value.asText())) {
+        if (before != null && isModeled(name) && !JsonNodes.text(before).equals(JsonNodes.text(value))) {
             throw new IllegalArgumentException(
                     "settings." + name + " must not be given twice, as " + before + " and " + value);
         }

@@ -1,14 +1,15 @@
 package dev.lockstep.preset;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.Iterables;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.JsonNodes;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.RelativeFiles;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Reads the files that {@code settings} can name. */
 public final class SettingsFiles {
@@ -27,8 +28,8 @@ public final class SettingsFiles {
         ObjectNode copy = scenario.deepCopy();
         for (JsonNode owner : owners(copy)) {
             if (namesFile(owner)) {
-                String text = RelativeFiles.read(
-                        Presets.SETTINGS, owner.path(Presets.SETTINGS).asText(), document);
+                String text =
+                        RelativeFiles.read(Presets.SETTINGS, JsonNodes.text(owner.path(Presets.SETTINGS)), document);
                 ((ObjectNode) owner).put(Presets.SETTINGS, text + "\n");
             }
         }
@@ -42,7 +43,7 @@ public final class SettingsFiles {
     /** A file name is one line without an assignment or a flag. */
     static boolean namesFile(JsonNode owner) {
         JsonNode settings = owner.path(Presets.SETTINGS);
-        return settings.isTextual() && !settings.asText().matches("(?s)|-.*|.*([=\\r\\n{]|: |\\s-+\\w).*");
+        return settings.isString() && !JsonNodes.text(settings).matches("(?s)|-.*|.*([=\\r\\n{]|: |\\s-+\\w).*");
     }
 
     /** Parses settings in YAML or JSON. */
@@ -50,7 +51,7 @@ public final class SettingsFiles {
     static JsonNode parse(String text) {
         try {
             JsonNode tree = LockstepMapper.yaml().readTree(text);
-            if (tree.isContainerNode()) {
+            if (tree.isContainer()) {
                 return tree;
             }
         } catch (InvalidInputException e) {

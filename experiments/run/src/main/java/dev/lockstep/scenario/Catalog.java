@@ -1,6 +1,5 @@
 package dev.lockstep.scenario;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.node.Internal;
 import java.lang.reflect.InvocationTargetException;
@@ -9,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /** The named experiments on the class path, found through {@link ServiceLoader}. */
 public final class Catalog {

@@ -1,8 +1,8 @@
 package dev.lockstep.scenario;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.LockstepMapper;
 import java.util.List;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * What a run on real threads did with the digests, MACs and signatures that its nodes charged.

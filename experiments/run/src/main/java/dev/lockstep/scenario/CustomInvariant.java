@@ -1,8 +1,8 @@
 package dev.lockstep.scenario;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.Abbreviated;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * An {@link dev.lockstep.check.Invariant} of the user's, as an entry of {@link Checks#custom}. Each group of each run gets its own

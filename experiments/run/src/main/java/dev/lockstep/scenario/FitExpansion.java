@@ -1,7 +1,6 @@
 package dev.lockstep.scenario;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.data.JsonNodes;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.host.CostModel;
 import dev.lockstep.network.NetworkConfig;
@@ -14,6 +13,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Replaces the {@link FittedCosts} that a scenario embeds by its CPU costs, disk fields and network delays. The scenario's own remain. */
 final class FitExpansion {
@@ -49,7 +50,7 @@ final class FitExpansion {
         }
         JsonNode file = fields.withObjectProperty(FieldPaths.COSTS).remove(FIT);
         if (!file.isObject()) {
-            throw new IllegalArgumentException("costs.fit=" + file.asText()
+            throw new IllegalArgumentException("costs.fit=" + JsonNodes.text(file)
                     + " must not be set: it only labels results. To run one fit, copy its values from the cost file");
         }
         if (fields.path(FieldPaths.DISK).equals(file.path(FieldPaths.DISK))) {

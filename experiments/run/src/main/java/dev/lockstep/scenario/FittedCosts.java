@@ -1,6 +1,5 @@
 package dev.lockstep.scenario;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.data.Suggestions;
@@ -17,6 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The contents of a cost file that was fitted to the benchmark results of a real cluster. It is written after

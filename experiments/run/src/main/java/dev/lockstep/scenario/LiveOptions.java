@@ -1,7 +1,6 @@
 package dev.lockstep.scenario;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.data.JsonNodes;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.host.Host;
 import dev.lockstep.node.Internal;
@@ -27,6 +26,8 @@ import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The options of one run's replicas, which can change without a restart. A live change takes precedence over the
@@ -101,7 +102,7 @@ public final class LiveOptions {
             throw new IllegalArgumentException(
                     "option=" + path + " must be an option of protocol " + scenario.protocol() + " that has a value");
         }
-        return value.isValueNode() ? value.asText() : value.toString();
+        return value.isValueNode() ? JsonNodes.text(value) : value.toString();
     }
 
     /** Returns whether {@link #prepare} would accept a change. Changes nothing. */

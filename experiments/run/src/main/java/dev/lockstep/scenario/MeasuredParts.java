@@ -1,9 +1,8 @@
 package dev.lockstep.scenario;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.InputFiles;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.JsonNodes;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.TextFiles;
 import dev.lockstep.node.Internal;
@@ -13,6 +12,8 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Resolves the scenario fields that can name a file of measurements instead of containing a value. The field of the
@@ -39,7 +40,7 @@ public final class MeasuredParts {
      *     be null
      */
     public static void resolve(ObjectNode scenario, String field, @Nullable Path document) {
-        String name = scenario.path(field).textValue();
+        String name = scenario.path(field).stringValue(null);
         if (name == null) {
             return;
         }
@@ -47,7 +48,7 @@ public final class MeasuredParts {
         try {
             JsonNode tree = LockstepMapper.yaml().readTree(TextFiles.read(InputFiles.MODEL, file));
             // users may add one kind of measurement to a file of the other kind
-            boolean isPauses = tree.path("format").asText().equals(FormatHeader.PAUSES.name());
+            boolean isPauses = JsonNodes.text(tree.path("format")).equals(FormatHeader.PAUSES.name());
             JsonNode part = (isPauses ? FormatHeader.PAUSES : FormatHeader.COSTS)
                     .removeFrom(file, tree)
                     .path(field);

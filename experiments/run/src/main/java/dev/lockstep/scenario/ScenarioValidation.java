@@ -1,6 +1,5 @@
 package dev.lockstep.scenario;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.byzantine.Behaviours;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.fault.CommonRoles;
@@ -33,6 +32,7 @@ import dev.lockstep.workload.Workload;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import tools.jackson.databind.JsonNode;
 
 /** Validates the fields of a scenario against each other. Each check throws {@link IllegalArgumentException}. */
 final class ScenarioValidation {

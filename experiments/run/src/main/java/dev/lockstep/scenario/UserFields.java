@@ -1,8 +1,7 @@
 package dev.lockstep.scenario;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.JsonNodes;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.UnsetFields;
 import dev.lockstep.node.RuntimeRevision;
@@ -27,6 +26,8 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The fields that a user has written, and the assignments to them.
@@ -77,7 +78,7 @@ record UserFields(
     /** Returns the name of the protocol, or the empty string. It need not be valid. */
     String protocol() {
         return root.hasNonNull(FieldPaths.PROTOCOL)
-                ? root.path(FieldPaths.PROTOCOL).asText()
+                ? JsonNodes.text(root.path(FieldPaths.PROTOCOL))
                 : Presets.protocolOf(root);
     }
 
@@ -85,9 +86,7 @@ record UserFields(
     UserFields apply(List<FieldAssignment> assignments) {
         String next = assignments.stream()
                 .filter(field -> field.path().equals(List.of(FieldPaths.PROTOCOL)))
-                .map(field -> field.value().isNull()
-                        ? Presets.protocolOf(root)
-                        : field.value().asText())
+                .map(field -> field.value().isNull() ? Presets.protocolOf(root) : JsonNodes.text(field.value()))
                 .reduce(protocol(), (_, later) -> later);
         ProtocolChange change = protocol().equals(next) ? null : new ProtocolChange(protocol(), next);
         if (change == null || change.isNone()) {

@@ -1,9 +1,5 @@
 package dev.lockstep.store;
 
-import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.ImmutableSet;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
@@ -12,6 +8,10 @@ import dev.lockstep.scenario.ScenarioTree;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import tools.jackson.core.JsonPointer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Separates the edits of a scenario from the defaults that have changed since an earlier runtime revision stored it with all its
@@ -50,8 +50,8 @@ public final class ChangedDefaults {
             return;
         } else if (owner.path(name) instanceof ObjectNode parts && value.isObject()) {
             Set<String> names = ImmutableSet.<String>builder()
-                    .addAll(parts.fieldNames())
-                    .addAll(value.fieldNames())
+                    .addAll(parts.propertyNames().iterator())
+                    .addAll(value.propertyNames().iterator())
                     .build();
             names.forEach(part -> update(parts, path, part));
         } else if (isDefault(path) && value.isMissingNode()) {

@@ -66,7 +66,7 @@ public final class ClassHashes {
 
     /** Lockstep, the libraries that it supplies, and test frameworks, which only some class paths have. */
     private static final Pattern SUPPLIED =
-            Pattern.compile("(java|dev/lockstep|com/fasterxml|com/google/common|net/jqwik"
+            Pattern.compile("(java|dev/lockstep|com/fasterxml|tools/jackson|com/google/common|net/jqwik"
                     + "|org/(HdrHistogram|apache/commons/math3|assertj|jspecify|junit|opentest4j|slf4j))/");
 
     /**

@@ -1,7 +1,5 @@
 package dev.lockstep.store;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.node.Internal;
@@ -11,6 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A versioned file format. The header of a file is validated, and its tree is migrated, before it is bound.
@@ -61,7 +61,7 @@ public record FileFormat(String name, int version, List<Migration> migrations) {
     public <T extends Record> T bind(String place, JsonNode tree, Class<T> type) {
         requireKnown(place, tree);
         try {
-            ObjectNode current = tree.deepCopy();
+            ObjectNode current = tree.deepCopy().asObject();
             migrations.forEach(migration -> migration.applyTo(current));
             return LockstepMapper.json().bind(current, type);
         } catch (InvalidInputException e) {

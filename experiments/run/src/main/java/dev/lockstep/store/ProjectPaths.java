@@ -1,10 +1,8 @@
 package dev.lockstep.store;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Splitter;
 import dev.lockstep.data.ClassPathEntries;
+import dev.lockstep.data.JsonNodes;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.node.Internal;
 import java.io.File;
@@ -20,6 +18,9 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Converts the class paths of whole servers, which are absolute in memory, to and from the form in files, which is
@@ -86,7 +87,7 @@ public final class ProjectPaths {
 
     /** Returns the directories that may be the project, the most likely first. */
     private static List<Path> bases(Path directory, @Nullable JsonNode project) {
-        Path recorded = project == null ? workingDirectory() : absolute(directory.resolve(project.asText()));
+        Path recorded = project == null ? workingDirectory() : absolute(directory.resolve(JsonNodes.text(project)));
         Stream<Path> likely = directory.startsWith(recorded)
                 ? Stream.of(recorded, workingDirectory())
                 : Stream.of(workingDirectory(), recorded);
@@ -222,16 +223,16 @@ public final class ProjectPaths {
 
     /** Replaces each path in the options and overrides of the server scenarios in a tree. */
     private static void replace(JsonNode tree, UnaryOperator<String> replacement) {
-        if (!tree.path("protocol").asText().equalsIgnoreCase(SERVER)) {
+        if (!JsonNodes.text(tree.path("protocol")).equalsIgnoreCase(SERVER)) {
             tree.forEach(child -> replace(child, replacement));
             return;
         }
         for (JsonNode options : tree.findValues("options")) {
             for (ArrayNode entries : ClassPathEntries.listsIn(options)) {
                 for (int i = 0; i < entries.size(); i++) {
-                    if (entries.get(i).isTextual()
-                            && ClassPathEntries.isPath(entries.get(i).textValue())) {
-                        entries.set(i, replacement.apply(entries.get(i).textValue()));
+                    if (entries.get(i).isString()
+                            && ClassPathEntries.isPath(entries.get(i).stringValue(null))) {
+                        entries.set(i, replacement.apply(entries.get(i).stringValue(null)));
                     }
                 }
             }

@@ -1,8 +1,7 @@
 package dev.lockstep.store;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.JsonNodes;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.node.Internal;
@@ -15,6 +14,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The contents of {@code run.json}, the file that stores a finished run.
@@ -109,6 +110,6 @@ public record RunFile(
 
     @Override
     public String fingerprint() {
-        return result.path("fingerprint").asText();
+        return JsonNodes.text(result.path("fingerprint"));
     }
 }

@@ -1,7 +1,5 @@
 package dev.lockstep.store;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.fault.FaultPlan;
@@ -11,6 +9,8 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.scenario.syntax.FaultTypeNames;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Converts between a scenario and the tree that a file stores for it. */
 @Internal
@@ -25,7 +25,7 @@ public final class StoredScenario {
 
     /** Returns the runtime revision of a tree that was read from a file. */
     public static int revisionOf(JsonNode scenario) {
-        return scenario.path(ScenarioTree.REVISION).asInt();
+        return scenario.path(ScenarioTree.REVISION).asInt(0);
     }
 
     /**

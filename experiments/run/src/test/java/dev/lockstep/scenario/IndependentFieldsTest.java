@@ -3,7 +3,6 @@ package dev.lockstep.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.network.NetworkConfig;
 import dev.lockstep.raft.RaftOptions;
 import dev.lockstep.workload.Workloads;
@@ -11,6 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 class IndependentFieldsTest {
 
@@ -33,12 +33,12 @@ class IndependentFieldsTest {
         String yaml = "{protocol: pbft, nodes: 13, workload: " + workload + "}";
         Scenario scenario = with(yaml);
 
-        assertThat(field(scenario, rate).asDouble()).isEqualTo(290);
+        assertThat(field(scenario, rate).asDouble(0)).isEqualTo(290);
         assertThat(scenario.notes()).anyMatch(note -> note.contains("set " + rate + " for another"));
-        assertThat(field(scenario.toBuilder().nodes(100).build(), rate).asDouble())
+        assertThat(field(scenario.toBuilder().nodes(100).build(), rate).asDouble(0))
                 .isEqualTo(5);
         assertThat(field(with(yaml, rate + "=290").toBuilder().nodes(100).build(), rate)
-                        .asDouble())
+                        .asDouble(0))
                 .isEqualTo(290);
     }
 
@@ -102,8 +102,8 @@ class IndependentFieldsTest {
         String mix = "workload.phases.1.closedLoop.operations";
         Scenario scenario = with(yaml, mix + ".keys.skew=1.5");
 
-        assertThat(field(scenario, mix + ".keys.skew").asDouble()).isEqualTo(1.5);
-        assertThat(field(scenario, mix + ".readShare").asDouble()).isEqualTo(0.95);
+        assertThat(field(scenario, mix + ".keys.skew").asDouble(0)).isEqualTo(1.5);
+        assertThat(field(scenario, mix + ".readShare").asDouble(0)).isEqualTo(0.95);
         assertThatThrownBy(() -> with(yaml, mix + ".keys.skewx=1.5")).hasMessageContaining("did you mean skew?");
     }
 }

@@ -2,7 +2,6 @@ package dev.lockstep.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.network.Topology;
 import dev.lockstep.workload.OpenLoop;
@@ -21,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** The oracle of settings: two of them give one scenario, whether a file, {@code --set}, the builder or {@code vary} applies them. */
 class SettingRoutesTest {

@@ -78,7 +78,7 @@ class ShortFieldsTest {
                         .readShare(0.9)
                         .build())
                 .isEqualTo(full);
-        assertThat(ScenarioTree.of(full).valueOf("network.roundTrip").get(0).asText())
+        assertThat(ScenarioTree.of(full).valueOf("network.roundTrip").get(0).asString(""))
                 .isEqualTo("20ms");
     }
 

@@ -3,9 +3,6 @@ package dev.lockstep.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
@@ -35,6 +32,9 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 class CapsuleTest {
 
@@ -74,7 +74,7 @@ class CapsuleTest {
         JsonNode tree = editor.readTree(Files.readString(file));
         ObjectNode turned = editor.createObjectNode();
         List<String> names = new ArrayList<>();
-        tree.fieldNames().forEachRemaining(names::add);
+        tree.propertyNames().forEach(names::add);
         Collections.reverse(names);
         names.forEach(name -> turned.set(name, tree.get(name)));
         turned.put("seed", (double) capsule.seed());

@@ -1,6 +1,5 @@
 package dev.lockstep.explore;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Throwables;
 import dev.lockstep.coverage.CoverageSummary;
 import dev.lockstep.data.LockstepMapper;
@@ -31,6 +30,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Executes planned runs in other JVMs. The strategy stays in the driver, and each response carries all of the

@@ -1,10 +1,5 @@
 package dev.lockstep.shrink;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.fault.Fault;
@@ -25,6 +20,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /** Formats a scenario as minimal YAML, omitting default values. */
 @Internal
@@ -48,7 +48,7 @@ public final class ScenarioText {
     static String whole(Scenario scenario, Consumer<JsonNode> rewritePaths) {
         JsonNode fields = tree(scenario);
         rewritePaths.accept(fields);
-        String name = "name: " + flow(TextNode.valueOf(scenario.name())) + "\n";
+        String name = "name: " + flow(StringNode.valueOf(scenario.name())) + "\n";
         return describes(name + of(scenario), scenario)
                 ? name + of(scenario, fields)
                 : LockstepMapper.yaml().write(fields).strip();
@@ -146,17 +146,17 @@ public final class ScenarioText {
             value.forEach(item -> parts.add(flow(item)));
             return "[" + String.join(", ", parts) + "]";
         }
-        return value.isTextual() && isPlain(value.textValue()) ? value.textValue() : json(value);
+        return value.isString() && isPlain(value.stringValue(null)) ? value.stringValue(null) : json(value);
     }
 
     private static String key(String name) {
-        return NEEDS_NO_QUOTES.matcher(name).matches() ? name : json(TextNode.valueOf(name));
+        return NEEDS_NO_QUOTES.matcher(name).matches() ? name : json(StringNode.valueOf(name));
     }
 
     /** Returns whether a string is read back as a string without quotes, unlike {@code 7000} or {@code true}. */
     private static boolean isPlain(String text) {
         return NEEDS_NO_QUOTES.matcher(text).matches()
-                && LockstepMapper.yaml().readTree("text: " + text).path("text").isTextual();
+                && LockstepMapper.yaml().readTree("text: " + text).path("text").isString();
     }
 
     private static String json(JsonNode value) {

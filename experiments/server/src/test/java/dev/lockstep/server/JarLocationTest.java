@@ -66,7 +66,7 @@ public final class JarLocationTest {
     void theJarsOfAServerAreFoundNextToTheScenarioAndStoredWithAbsoluteNames() {
         Scenario scenario = read("{protocol: server, options: {jars: [honey]}}");
 
-        assertThat(ScenarioTree.of(scenario).toJson().at("/options/jars/0").textValue())
+        assertThat(ScenarioTree.of(scenario).toJson().at("/options/jars/0").stringValue(null))
                 .isEqualTo(directory.resolve("honey").toString());
     }
 
@@ -96,7 +96,7 @@ public final class JarLocationTest {
             Files.writeString(file, text.replace("\"lastBoot\"", "\"jars\": [\"honey\"], \"lastBoot\""));
         }
 
-        assertThat(Capsule.read(file).scenario().at("/options/jars/0").textValue())
+        assertThat(Capsule.read(file).scenario().at("/options/jars/0").stringValue(null))
                 .isEqualTo("honey");
     }
 }

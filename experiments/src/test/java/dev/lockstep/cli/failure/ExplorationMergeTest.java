@@ -3,7 +3,6 @@ package dev.lockstep.cli.failure;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.cli.ExitCode;
 import dev.lockstep.cli.Verbose;
 import dev.lockstep.data.LockstepMapper;
@@ -18,6 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** {@code explore --shard} and {@code merge}. In the commands, {@code @name} is a temporary directory. */
 @Tag("ci")
@@ -55,11 +55,11 @@ class ExplorationMergeTest {
 
         assertThat(run("merge @b @a --out @merged --json")).isEqualTo(ExitCode.FAILED);
         assertThat(json().path("failures")).singleElement().satisfies(failure -> {
-            assertThat(failure.path("seed").asInt()).isEqualTo(1);
-            assertThat(failure.path("times").asInt()).isEqualTo(3);
+            assertThat(failure.path("seed").asInt(0)).isEqualTo(1);
+            assertThat(failure.path("times").asInt(0)).isEqualTo(3);
             assertThat(List.of("capsule", "scenarioFile", "testFile", "picture"))
-                    .allSatisfy(file ->
-                            assertThat(Path.of(failure.path(file).asText())).hasParent(directory.resolve("merged")));
+                    .allSatisfy(file -> assertThat(Path.of(failure.path(file).asString("")))
+                            .hasParent(directory.resolve("merged")));
         });
         assertThat(run(broken + "--out @merged")).isEqualTo(ExitCode.FAILED);
     }

@@ -2,7 +2,6 @@ package dev.lockstep.cli.failure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.cli.CapturedOutput;
 import dev.lockstep.cli.ExitCode;
 import dev.lockstep.cli.Verbose;
@@ -23,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** {@code explore} on protocols as they are, and on reads that may be stale. */
 @Tag("ci")
@@ -65,15 +65,15 @@ class ExploreCommandTest {
     void aFailureIsFoundShrunkAndReplayed() {
         assertThat(stale("1..2", "--json")).isEqualTo(ExitCode.FAILED);
         JsonNode found = LockstepMapper.json().readTree(text(out));
-        assertThat(found.path("runs").asInt()).isEqualTo(2);
+        assertThat(found.path("runs").asInt(0)).isEqualTo(2);
         JsonNode first = found.path("failures").get(0);
-        assertThat(first.path("check").asText()).isEqualTo("linearizability");
+        assertThat(first.path("check").asString("")).isEqualTo("linearizability");
         out.reset();
-        assertThat(run("replay", first.path("capsule").asText())).isEqualTo(ExitCode.FAILED);
+        assertThat(run("replay", first.path("capsule").asString(""))).isEqualTo(ExitCode.FAILED);
         assertThat(text(out)).contains("reproduced");
         assertThat(List.of("scenarioFile", "testFile", "picture"))
-                .allSatisfy(
-                        file -> assertThat(Path.of(first.path(file).asText())).exists());
+                .allSatisfy(file ->
+                        assertThat(Path.of(first.path(file).asString(""))).exists());
         assertThat(first.path("story")).isNotEmpty();
     }
 
@@ -103,7 +103,7 @@ class ExploreCommandTest {
         Path capsule = Path.of(LockstepMapper.json()
                 .readTree(text(out))
                 .at("/failures/0/capsule")
-                .asText());
+                .asString(""));
         Files.writeString(capsule, Files.readString(capsule).replace("LOCAL_STALE", "READ_INDEX"));
         out.reset();
         assertThat(run("replay", capsule.toString())).isZero();
@@ -152,7 +152,7 @@ class ExploreCommandTest {
         }
 
         assertThat(run(words.toArray(String[]::new))).isEqualTo(exitCode);
-        assertThat(LockstepMapper.json().readTree(text(out)).path("status").asText())
+        assertThat(LockstepMapper.json().readTree(text(out)).path("status").asString(""))
                 .isEqualTo(status);
     }
 
@@ -206,9 +206,9 @@ class ExploreCommandTest {
 
         run("explore", "rumor", "--seeds", "1..3", "--out", folder.toString(), "--cover", "none", "--json");
         JsonNode coverage = LockstepMapper.json().readTree(text(out)).path("coverage");
-        assertThat(coverage.path("runs").asInt()).isEqualTo(2);
-        assertThat(coverage.at("/branches/runs").asInt()).isEqualTo(1);
-        assertThat(coverage.at("/notes/0").asText()).isEqualTo("it is switched off");
+        assertThat(coverage.path("runs").asInt(0)).isEqualTo(2);
+        assertThat(coverage.at("/branches/runs").asInt(0)).isEqualTo(1);
+        assertThat(coverage.at("/notes/0").asString("")).isEqualTo("it is switched off");
     }
 
     /** Explores a small cluster whose followers answer reads. Load and faults are pinned so that almost every seed fails. */

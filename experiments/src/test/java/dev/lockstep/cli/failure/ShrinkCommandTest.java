@@ -3,7 +3,6 @@ package dev.lockstep.cli.failure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Iterables;
 import dev.lockstep.cli.CapturedOutput;
 import dev.lockstep.cli.Verbose;
@@ -25,6 +24,7 @@ import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 import org.junit.platform.launcher.listeners.TestExecutionSummary;
+import tools.jackson.databind.JsonNode;
 
 @Tag("ci")
 class ShrinkCommandTest {
@@ -125,9 +125,9 @@ class ShrinkCommandTest {
 
         assertThat(output.out.lines()).hasSize(1);
         JsonNode result = LockstepMapper.json().readTree(output.out);
-        assertThat(result.get("stepsBefore").intValue()).isEqualTo(2);
-        assertThat(result.get("steps").intValue()).isZero();
-        assertThat(Path.of(result.get("testFile").textValue())).exists();
+        assertThat(result.get("stepsBefore").intValue(0)).isEqualTo(2);
+        assertThat(result.get("steps").intValue(0)).isZero();
+        assertThat(Path.of(result.get("testFile").stringValue(null))).exists();
         assertThat(output.err).isEmpty();
     }
 

@@ -2,7 +2,6 @@ package dev.lockstep.cli.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.cli.CapturedOutput;
 import dev.lockstep.cli.Lockstep;
 import dev.lockstep.cli.Verbose;
@@ -22,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 @Tag("ci")
 class HistoryCommandTest {
@@ -75,7 +75,7 @@ class HistoryCommandTest {
         execute("run", "echo-test", "--set", "options.breakAfter=5", "--out", folder.toString());
         assertThat(sessions("--kind", "sweep")).hasSize(1);
         assertThat(sessions("--failed")).hasSize(1);
-        assertThat(sessions("--failed").get(0).path("failed").intValue()).isEqualTo(1);
+        assertThat(sessions("--failed").get(0).path("failed").intValue(0)).isEqualTo(1);
         assertThat(sessions("--protocol", "raft")).isEmpty();
         assertThat(sessions("--scenario", "echo-test", "--since", "1h")).hasSize(3);
         assertThat(sessions("--limit", "2")).hasSize(2);
@@ -85,15 +85,15 @@ class HistoryCommandTest {
     void aSessionIsShownWithItsRuns() {
         Output output = execute("history", "show", "--json");
         JsonNode shown = LockstepMapper.json().readTree(output.out);
-        assertThat(shown.path("session").path("command").textValue())
+        assertThat(shown.path("session").path("command").stringValue(null))
                 .startsWith("sweep echo-test --set nodes=1,3 --seeds 1..2");
         assertThat(shown.path("runs")).hasSize(4);
         JsonNode last = shown.path("runs").get(3);
-        assertThat(last.path("parameters").path("nodes").textValue()).isEqualTo("3");
-        assertThat(last.path("seed").longValue()).isEqualTo(2);
-        assertThat(last.path("figures").path("operationsPerSecond").doubleValue())
+        assertThat(last.path("parameters").path("nodes").stringValue(null)).isEqualTo("3");
+        assertThat(last.path("seed").longValue(0)).isEqualTo(2);
+        assertThat(last.path("figures").path("operationsPerSecond").doubleValue(0))
                 .isPositive();
-        String id = shown.path("session").path("session").textValue();
+        String id = shown.path("session").path("session").stringValue(null);
         assertThat(execute("history", "show", id.substring(id.length() - 8)).out)
                 .contains(id, "nodes=3");
         assertThat(execute("history", "show", "nobody").err)
@@ -159,9 +159,9 @@ class HistoryCommandTest {
         assertThat(rows).hasSize(4);
         for (JsonNode row : rows) {
             assertThat(row.path("result").path("fingerprint")).isEqualTo(row.path("fingerprint"));
-            assertThat(row.path("figures").path("latencyP99Millis").doubleValue())
+            assertThat(row.path("figures").path("latencyP99Millis").doubleValue(0))
                     .isEqualTo(
-                            row.at("/result/window/requests/latency/p99Millis").doubleValue());
+                            row.at("/result/window/requests/latency/p99Millis").doubleValue(0));
             assertThat(row.path("scenario_content").path("nodes")).isEqualTo(row.path("nodes"));
         }
         assertThat(execute("history", "export", "--format", "jsonl").out.lines())

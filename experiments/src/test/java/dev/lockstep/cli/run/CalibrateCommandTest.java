@@ -117,7 +117,7 @@ class CalibrateCommandTest {
                 """);
         Output output = calibrate("primary-backup", "--json", "--measurements=" + table);
         assertThat(output.exitCode).as(output.err).isZero();
-        assertThat(LockstepMapper.json().readTree(output.out).path("isPoor").asBoolean())
+        assertThat(LockstepMapper.json().readTree(output.out).path("isPoor").asBoolean(false))
                 .isTrue();
         CostFit fit = CostFit.of(Scenario.builder("primary-backup").build(), table);
         assertThat(fit.toString()).contains("POOR FIT");

@@ -2,7 +2,6 @@ package dev.lockstep.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.cli.CapturedOutput;
 import dev.lockstep.cli.Verbose;
 import dev.lockstep.data.LockstepMapper;
@@ -18,6 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** A trial in which code under test throws is one that failed; one that breaks a property is the last. */
 class FailedTrialsTest {
@@ -49,13 +49,14 @@ class FailedTrialsTest {
         Output text = execute(words, "--out", folder.toString(), "--report", page.toString());
         JsonNode json = LockstepMapper.json().readTree(execute(words, "--json", "--out", folder.toString()).out);
 
-        assertThat(json.path("trials").intValue()).isEqualTo(12);
-        int failed = json.path("failedTrials").intValue();
+        assertThat(json.path("trials").intValue(0)).isEqualTo(12);
+        int failed = json.path("failedTrials").intValue(0);
         assertThat(failed).isBetween(2, 11);
-        List<String> seeds = json.path("failed").findValuesAsText("seed");
+        List<String> seeds = json.path("failed").findValuesAsString("seed");
         assertThat(seeds).hasSize(failed);
-        assertThat(json.path("failedSeed").asText()).isEqualTo(seeds.get(0));
-        assertThat(json.path("violations").get(0).path("invariant").textValue()).isEqualTo("node-failed");
+        assertThat(json.path("failedSeed").asString("")).isEqualTo(seeds.get(0));
+        assertThat(json.path("violations").get(0).path("invariant").stringValue(null))
+                .isEqualTo("node-failed");
         assertThat(json.at("/cells/0/measures")).isEmpty();
 
         String summary = "A CHECK FAILED in " + failed + " of 12 runs\n";
@@ -71,9 +72,9 @@ class FailedTrialsTest {
     void aBrokenPropertyEndsTheTrials() throws IOException {
         String[] words = {"run", scenario, "--trials", "12", "--json", "--out", folder.toString()};
         JsonNode broken = LockstepMapper.json().readTree(execute(words, "--set", "options.breakAfter=6").out);
-        assertThat(broken.path("failedTrials").intValue()).isEqualTo(1);
-        assertThat(broken.path("trials").longValue())
-                .isEqualTo(broken.path("failedSeed").longValue())
+        assertThat(broken.path("failedTrials").intValue(0)).isEqualTo(1);
+        assertThat(broken.path("trials").longValue(0))
+                .isEqualTo(broken.path("failedSeed").longValue(0))
                 .isLessThan(12);
         assertThat(capsules()).hasSize(1);
     }

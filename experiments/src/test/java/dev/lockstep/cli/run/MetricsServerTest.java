@@ -104,7 +104,7 @@ class MetricsServerTest {
     void theDashboardHasEachFigure() throws Exception {
         List<String> queries = LockstepMapper.json()
                 .readTree(Files.readString(Path.of("../docs/examples/grafana-dashboard.json")))
-                .findValuesAsText("expr");
+                .findValuesAsString("expr");
         assertThat(ResourceFigure.values())
                 .allMatch(figure -> queries.contains(
                         "lockstep_" + PrometheusGauge.of(figure).name()));

@@ -3,7 +3,6 @@ package dev.lockstep.cli.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.cli.CapturedOutput;
 import dev.lockstep.cli.Verbose;
 import dev.lockstep.data.LockstepMapper;
@@ -29,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 @Tag("slow")
 class RealCommandTest {
@@ -139,9 +139,9 @@ class RealCommandTest {
         JsonNode real = LockstepMapper.json()
                 .readTree(Files.readString(directory.resolve("out/run.json")))
                 .path("real");
-        assertThat(real.at("/messages/Sync/messages").asLong()).isPositive();
-        assertThat(real.at("/messages/Syn/messages").asLong()).isPositive();
-        assertThat(real.at("/measures/userEventsRepaired").asDouble()).isPositive();
+        assertThat(real.at("/messages/Sync/messages").asLong(0)).isPositive();
+        assertThat(real.at("/messages/Syn/messages").asLong(0)).isPositive();
+        assertThat(real.at("/measures/userEventsRepaired").asDouble(0)).isPositive();
     }
 
     @Test
@@ -168,7 +168,7 @@ class RealCommandTest {
     void theWarmUpIsPartOfTheWorkload() {
         Output output = execute("--set", "workload.openLoop.start=200ms", "--json");
         JsonNode real = LockstepMapper.json().readTree(output.out).get("real");
-        assertThat(real.get("measuredFromSeconds").doubleValue()).isEqualTo(0.25);
+        assertThat(real.get("measuredFromSeconds").doubleValue(0)).isEqualTo(0.25);
     }
 
     @Tag("full")
@@ -246,9 +246,9 @@ class RealCommandTest {
     @Test
     void jsonOutputHasBothSides() {
         JsonNode comparison = LockstepMapper.json().readTree(executeUntilServed("--json").out);
-        assertThat(comparison.at("/real/operations/succeeded").asLong()).isPositive();
+        assertThat(comparison.at("/real/operations/succeeded").asLong(0)).isPositive();
         assertThat(comparison.at("/real/resources/replicas")).hasSize(3);
-        assertThat(comparison.at("/virtual/result/operations/succeeded").asLong())
+        assertThat(comparison.at("/virtual/result/operations/succeeded").asLong(0))
                 .isPositive();
     }
 
@@ -339,9 +339,9 @@ class RealCommandTest {
         JsonNode real = LockstepMapper.json()
                 .readTree(contentOf(results.resolve("run.json").toFile(), StandardCharsets.UTF_8))
                 .path("real");
-        boolean isDecided = !real.path("checks").findValuesAsText("status").contains(CheckStatus.UNDECIDED.name());
+        boolean isDecided = !real.path("checks").findValuesAsString("status").contains(CheckStatus.UNDECIDED.name());
         return !real.path("violations").isEmpty()
-                || (isDecided && real.at("/operations/succeeded").asLong() >= ENOUGH_OPERATIONS);
+                || (isDecided && real.at("/operations/succeeded").asLong(0) >= ENOUGH_OPERATIONS);
     }
 
     private static Output execute(String... more) {

@@ -3,7 +3,6 @@ package dev.lockstep.cli.run;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.cli.Verbose;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.sampling.LongerRuns;
@@ -22,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 @Tag("slow")
 class RealCryptographyTest {
@@ -38,7 +38,7 @@ class RealCryptographyTest {
     void omittedCryptographyIsReportedAndNotSimulated(String command) throws IOException {
         assertThat(execute(command, "pbft", "--no-cryptography")).contains("digests are omitted");
         assertThat(directory.resolve("page.md")).content(UTF_8).contains("digests are omitted");
-        assertThat(json().at("/real/measures/resources.cryptography_omitted").asLong())
+        assertThat(json().at("/real/measures/resources.cryptography_omitted").asLong(0))
                 .isPositive();
         assertThat(simulatedLatencyMillis()).isPositive().isLessThan(SIGN_MILLIS);
     }
@@ -46,7 +46,7 @@ class RealCryptographyTest {
     @Test
     void byDefaultCryptographyIsExecutedAndSimulatedWithoutANote() throws IOException {
         assertThat(execute("real", "pbft")).doesNotContain("digests");
-        assertThat(json().at("/real/measures/resources.cryptography_executed").asLong())
+        assertThat(json().at("/real/measures/resources.cryptography_executed").asLong(0))
                 .isPositive();
         assertThat(simulatedLatencyMillis()).isGreaterThan(SIGN_MILLIS);
     }
@@ -67,7 +67,7 @@ class RealCryptographyTest {
     }
 
     private double simulatedLatencyMillis() throws IOException {
-        return json().at("/virtual/result/latency/p50Millis").asDouble();
+        return json().at("/virtual/result/latency/p50Millis").asDouble(0);
     }
 
     private JsonNode json() throws IOException {

@@ -2,7 +2,6 @@ package dev.lockstep.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.cli.CapturedOutput;
 import dev.lockstep.cli.Lockstep;
 import dev.lockstep.data.LockstepMapper;
@@ -24,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 @Tag("slow")
 class RealGridTest {
@@ -54,12 +54,12 @@ class RealGridTest {
         assertThat(output.exitCode).as(output.err).isZero();
         assertThat(output.err).contains("4 runs of echo on real threads will take 1");
         JsonNode json = LockstepMapper.json().readTree(output.out);
-        assertThat(json.path("complete").asBoolean()).isTrue();
-        assertThat(json.at("/cells/1/parameters/nodes").asText()).isEqualTo("2");
+        assertThat(json.path("complete").asBoolean(false)).isTrue();
+        assertThat(json.at("/cells/1/parameters/nodes").asString("")).isEqualTo("2");
         assertThat(json.findValues("real")).hasSize(4).allSatisfy(run -> {
-            assertThat(run.path("threads").asText()).contains("for all replicas", "TCP", storage.toString());
+            assertThat(run.path("threads").asString("")).contains("for all replicas", "TCP", storage.toString());
             assertThat(run.path("samples")).isEmpty();
-            assertThat(run.path("measuredFromSeconds").asDouble()).isZero();
+            assertThat(run.path("measuredFromSeconds").asDouble(0)).isZero();
         });
         assertThat(directory.resolve("out/cell-1/seed-4/run.json")).content().contains("resourceMetrics");
         assertThat(storage).isEmptyDirectory();
@@ -180,7 +180,7 @@ class RealGridTest {
         Output output = execute(
                 words("real FILE echo-test --set workload.openLoop.start=0s --duration 300ms --warm-up 0s --json"));
 
-        assertThat(LockstepMapper.json().readTree(output.out).findValuesAsText("arm"))
+        assertThat(LockstepMapper.json().readTree(output.out).findValuesAsString("arm"))
                 .as(output.err)
                 .contains("echo", "echo-test");
     }

@@ -2,7 +2,6 @@ package dev.lockstep.cli.study;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.cli.CapturedOutput;
 import dev.lockstep.cli.Verbose;
 import dev.lockstep.data.LockstepMapper;
@@ -18,6 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 @Tag("ci")
 class BaselineCommandTest {
@@ -111,7 +111,7 @@ class BaselineCommandTest {
                 .containsPattern("default +network.topology.mesh.delay was .* and is now 9ms: quick-echo")
                 .contains("WORSE in 1");
         JsonNode json = LockstepMapper.json().readTree(execute("baseline", "compare", file.toString(), "--json").out);
-        assertThat(json.get("regression").booleanValue()).isTrue();
+        assertThat(json.get("regression").booleanValue(false)).isTrue();
     }
 
     @Test
@@ -126,8 +126,8 @@ class BaselineCommandTest {
         assertThat(listed.out).containsPattern("messages[a-z ]* 1 .* worse, not gated");
         JsonNode json = LockstepMapper.json().readTree(execute("baseline", "compare", file, "--json").out);
         assertThat(json.at("/tables/changes/rows"))
-                .filteredOn(row -> row.at("/values/remark").asText().equals("worse, not gated"))
-                .extracting(row -> row.at("/labels/metric").asText())
+                .filteredOn(row -> row.at("/values/remark").asString("").equals("worse, not gated"))
+                .extracting(row -> row.at("/labels/metric").asString(""))
                 .containsExactly("messages sent");
         assertThat(execute("baseline", "compare", file, "--all-metrics").exitCode)
                 .isEqualTo(1);
@@ -202,7 +202,7 @@ class BaselineCommandTest {
         assertThat(execute("baseline", "compare", "before").out).contains("1 of 1 case has unchanged fingerprints");
         assertThat(execute("baseline", "list").out).containsPattern("before +20\\S+ .* 1 +1\\.\\.2");
         JsonNode list = LockstepMapper.json().readTree(execute("baseline", "list", "--json").out);
-        assertThat(list.get("baselines").get(0).get("name").textValue()).isEqualTo("before");
+        assertThat(list.get("baselines").get(0).get("name").stringValue(null)).isEqualTo("before");
         assertMistake("baseline=befor is unknown, did you mean before?", "baseline", "compare", "befor");
     }
 

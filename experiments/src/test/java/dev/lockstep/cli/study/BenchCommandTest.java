@@ -2,7 +2,6 @@ package dev.lockstep.cli.study;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.cli.CapturedOutput;
 import dev.lockstep.cli.Lockstep;
 import dev.lockstep.cli.Verbose;
@@ -19,6 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 class BenchCommandTest {
 
@@ -166,7 +166,7 @@ class BenchCommandTest {
                 .readTree(executeInNewJvm("bench", "--suite", suite, "--case", "quick-echo", "--json").out)
                 .get("longRuns")
                 .get(0);
-        assertThat(run.get("name").textValue()).isEqualTo("quick-echo");
+        assertThat(run.get("name").stringValue(null)).isEqualTo("quick-echo");
         assertThat(run.get("heap").get("mebibytes")).hasSize(100);
     }
 
@@ -186,10 +186,11 @@ class BenchCommandTest {
                 .readTree(output.out)
                 .get("recommendations")
                 .get(0);
-        assertThat(first.get("limit").textValue()).isEqualTo("CPU");
-        assertThat(first.get("evidence").textValue()).containsPattern("the busiest CPU was busy (9\\d|100)\\.\\d %");
-        String change = first.get("proposal").get("assignments").get(0).textValue();
-        assertThat(first.get("command").textValue())
+        assertThat(first.get("limit").stringValue(null)).isEqualTo("CPU");
+        assertThat(first.get("evidence").stringValue(null))
+                .containsPattern("the busiest CPU was busy (9\\d|100)\\.\\d %");
+        String change = first.get("proposal").get("assignments").get(0).stringValue(null);
+        assertThat(first.get("command").stringValue(null))
                 .contains("bench --case raft-replication --set \"costs={receiveMessage: 2ms}\" --set " + change);
         assertThat(execute("bench", "--case", "raft-replication", "--seeds", "1", "--set", change).err)
                 .isEmpty();
@@ -214,8 +215,9 @@ class BenchCommandTest {
         Output output = execute("bench", "--suite", suite, "--quick", "--json");
         assertThat(output.out.lines()).hasSize(1);
         JsonNode report = LockstepMapper.json().readTree(output.out);
-        assertThat(report.at("/tables/grades/rows/1/values/grade").textValue()).isEqualTo("acceptable");
-        assertThat(report.get("seeds").textValue()).isEqualTo("1..2");
+        assertThat(report.at("/tables/grades/rows/1/values/grade").stringValue(null))
+                .isEqualTo("acceptable");
+        assertThat(report.get("seeds").stringValue(null)).isEqualTo("1..2");
     }
 
     @Test

@@ -2,7 +2,6 @@ package dev.lockstep.cli.study;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.NumberFormats;
 import java.io.IOException;
@@ -16,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** What is left of a sweep whose process is told to end, or is ended without being asked. */
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
@@ -89,13 +89,13 @@ class EndedSweepTest {
         }
         for (int run = 0; run < objects.size(); run++) {
             JsonNode object = LockstepMapper.json().readTree(objects.get(run));
-            assertThat(object.get("seed").intValue()).isEqualTo(run + 1);
+            assertThat(object.get("seed").intValue(0)).isEqualTo(run + 1);
         }
         assertThat(objects.size() - (csv.size() - 1))
                 .as("objects are written first")
                 .isBetween(0, 1);
         JsonNode plan = LockstepMapper.json().readTree(Files.readString(folder.resolve("sweep.json")));
-        assertThat(plan.get("complete").booleanValue()).isFalse();
+        assertThat(plan.get("complete").booleanValue(false)).isFalse();
         return csv.size() - 1;
     }
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.cli.CapturedOutput;
 import dev.lockstep.cli.Verbose;
 import dev.lockstep.data.DurationDistribution;
@@ -47,6 +46,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 @Tag("ci")
 class FittedCostsTest {
@@ -293,10 +293,10 @@ class FittedCostsTest {
         CapacityResult result = experiment().capacity().assertPassed().report(directory.resolve("page.md"));
         Map<String, Estimate> byFit = result.estimatesByFit();
         JsonNode range = json("saturate", file, "--seeds=1", "--json").at("/fits/ranges/0");
-        assertThat(range.path("low").asDouble())
+        assertThat(range.path("low").asDouble(0))
                 .isEqualTo(byFit.get("slow").mean())
                 .isCloseTo(50, withinPercentage(25));
-        assertThat(range.path("high").asDouble())
+        assertThat(range.path("high").asDouble(0))
                 .isEqualTo(byFit.get("fast").mean())
                 .isCloseTo(500, withinPercentage(25));
         assertThat(List.of(result.toString(), Files.readString(directory.resolve("page.md"))))
@@ -337,8 +337,8 @@ class FittedCostsTest {
         assertThat(alone.at("/fits/ranges")).isEmpty();
         JsonNode all = json(sweep);
         assertThat(all.get("fingerprint")).isEqualTo(alone.get("fingerprint"));
-        assertThat(all.at("/fits/ranges/1/low").asDouble()).isCloseTo(50, withinPercentage(2));
-        assertThat(all.at("/fits/ranges/1/high").asDouble()).isCloseTo(500, withinPercentage(2));
+        assertThat(all.at("/fits/ranges/1/low").asDouble(0)).isCloseTo(50, withinPercentage(2));
+        assertThat(all.at("/fits/ranges/1/high").asDouble(0)).isCloseTo(500, withinPercentage(2));
 
         Path rows = out.resolve("fits/runs.jsonl");
         Files.write(rows, Files.readAllLines(rows).subList(0, 3));

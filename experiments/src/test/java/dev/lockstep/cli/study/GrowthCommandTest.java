@@ -2,7 +2,6 @@ package dev.lockstep.cli.study;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.cli.Verbose;
 import dev.lockstep.data.LockstepMapper;
 import java.io.ByteArrayOutputStream;
@@ -14,6 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 class GrowthCommandTest {
 
@@ -33,11 +33,11 @@ class GrowthCommandTest {
         JsonNode row = LockstepMapper.json()
                 .readTree(execute(ONE_ROW + "faulty --json").out)
                 .at("/rows/0");
-        assertThat(row.at("/runs/FULL/nodes").asInt()).isEqualTo(20);
+        assertThat(row.at("/runs/FULL/nodes").asInt(0)).isEqualTo(20);
         assertThat(row.path("comparisons"))
-                .filteredOn(comparison -> comparison.path("aspect").asText().startsWith("HEAP"))
+                .filteredOn(comparison -> comparison.path("aspect").asString("").startsWith("HEAP"))
                 .hasSize(2)
-                .noneMatch(comparison -> comparison.required("isFlagged").asBoolean());
+                .noneMatch(comparison -> comparison.required("isFlagged").asBoolean(false));
     }
 
     @Tag("ci")
@@ -70,12 +70,12 @@ class GrowthCommandTest {
                 .path("rows");
 
         assertThat(rows)
-                .extracting(row -> row.path("condition").asText())
+                .extracting(row -> row.path("condition").asString(""))
                 .containsExactly("CALM", "LOADED", "MASS_PARTITION", "MASS_CRASH");
-        assertThat(rows.at("/1/runs/BUSY/operations").asInt())
-                .isGreaterThan(5 * rows.at("/1/runs/BASE/operations").asInt());
-        assertThat(rows.at("/2/runs/SHORT/nodes").asInt()).isEqualTo(40);
-        assertThat(rows.at("/2/varied").asText()).isEqualTo("1 of 4 nodes");
+        assertThat(rows.at("/1/runs/BUSY/operations").asInt(0))
+                .isGreaterThan(5 * rows.at("/1/runs/BASE/operations").asInt(0));
+        assertThat(rows.at("/2/runs/SHORT/nodes").asInt(0)).isEqualTo(40);
+        assertThat(rows.at("/2/varied").asString("")).isEqualTo("1 of 4 nodes");
     }
 
     @Test

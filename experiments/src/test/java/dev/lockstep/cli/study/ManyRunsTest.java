@@ -3,7 +3,6 @@ package dev.lockstep.cli.study;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.cli.CapturedOutput;
 import dev.lockstep.cli.Lockstep;
 import dev.lockstep.data.LockstepMapper;
@@ -19,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** With several runs, {@code run}, {@code sweep} and {@code compare} take the same options, and give the same result. */
 class ManyRunsTest {
@@ -48,9 +48,9 @@ class ManyRunsTest {
         JsonNode first = execute("run " + GRID + " --json --out ~out").json();
 
         assertThat(first.at("/tables/cells/rows").findValues("labels"))
-                .map(labels -> labels.path("nodes").asText() + " "
-                        + labels.path("variant").asText() + " "
-                        + labels.path("arm").asText())
+                .map(labels -> labels.path("nodes").asString("") + " "
+                        + labels.path("variant").asString("") + " "
+                        + labels.path("arm").asString(""))
                 .containsExactly(
                         "1 plain clients=2",
                         "1 far clients=2",
@@ -60,7 +60,7 @@ class ManyRunsTest {
                         "3 plain clients=2",
                         "3 far few",
                         "3 far clients=2");
-        assertThat(first.path("differences").findValuesAsText("nodes"))
+        assertThat(first.path("differences").findValuesAsString("nodes"))
                 .isNotEmpty()
                 .containsOnly("3");
         for (String command : List.of("run", "sweep", "compare")) {
@@ -77,8 +77,9 @@ class ManyRunsTest {
     void aVariantNeedsNoArm() {
         Output output = execute("run ~few.yaml --variant plain: --variant big:nodes=3 --set nodes=2 --json");
 
-        assertThat(output.json().path("cells").findValuesAsText("variant")).containsExactly("plain", "big");
-        assertThat(output.json().path("cells").findValuesAsText("scenarioHash")).doesNotHaveDuplicates();
+        assertThat(output.json().path("cells").findValuesAsString("variant")).containsExactly("plain", "big");
+        assertThat(output.json().path("cells").findValuesAsString("scenarioHash"))
+                .doesNotHaveDuplicates();
     }
 
     @Test
@@ -112,14 +113,14 @@ class ManyRunsTest {
         Output again = execute("run" + options);
         JsonNode all = execute("sweep" + options).json();
 
-        assertThat(stopped.path("runs").longValue())
-                .isEqualTo(stopped.path("failedSeed").longValue())
+        assertThat(stopped.path("runs").longValue(0))
+                .isEqualTo(stopped.path("failedSeed").longValue(0))
                 .isLessThan(12);
-        assertThat(stopped.required("complete").booleanValue()).isFalse();
-        assertThat(all.required("complete").booleanValue()).isTrue();
+        assertThat(stopped.required("complete").booleanValue(false)).isFalse();
+        assertThat(all.required("complete").booleanValue(false)).isTrue();
         assertThat(again.exitCode).isOne();
         assertThat(again.json().path("fingerprint")).isEqualTo(stopped.path("fingerprint"));
-        assertThat(all.path("runs").intValue()).isEqualTo(12);
+        assertThat(all.path("runs").intValue(0)).isEqualTo(12);
     }
 
     @Test
@@ -132,7 +133,7 @@ class ManyRunsTest {
         assertThat(execute("compare --stored ~out/earlier-1 ~out --json")
                         .json()
                         .path("pairs")
-                        .intValue())
+                        .intValue(0))
                 .isEqualTo(2);
         assertThat(execute("sweep ~few.yaml --seeds 1..3 --out ~out --resume").exitCode)
                 .isZero();
@@ -149,16 +150,17 @@ class ManyRunsTest {
                         + " ~few.yaml --set options.throwAfter=6 --seeds 1..12 --measure messages --json --report ~means.csv --out ~out");
 
         JsonNode cell = output.json().at("/cells/0");
-        assertThat(cell.path("violations").intValue()).isBetween(1, 11);
+        assertThat(cell.path("violations").intValue(0)).isBetween(1, 11);
         assertThat(cell.path("measures")).isEmpty();
         assertThat(output.json().path("differences")).isEmpty();
         assertThat(output.json().at("/tables/cells/rows/0/values").has("messages"))
                 .isFalse();
-        assertThat(output.json().at("/tables/cells/rows/0/verdict").asText()).startsWith("FAILED");
+        assertThat(output.json().at("/tables/cells/rows/0/verdict").asString(""))
+                .startsWith("FAILED");
         assertThat(Files.readAllLines(directory.resolve("means.csv")).get(1)).matches("(few,)?,,,,\"?FAILED.*");
         assertThat(directory.resolve("out/cells.csv"))
                 .content()
-                .contains(",messages," + (12 - cell.path("violations").intValue()) + ",,,,,");
+                .contains(",messages," + (12 - cell.path("violations").intValue(0)) + ",,,,,");
     }
 
     @Test

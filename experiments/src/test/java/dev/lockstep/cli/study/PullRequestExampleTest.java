@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.bench.BenchSuite;
 import dev.lockstep.data.LockstepMapper;
 import java.nio.file.Files;
@@ -19,6 +18,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** Runs steps of the example workflow with stand-ins for {@code gh} and {@code mvn}. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a POSIX shell")
@@ -74,7 +74,7 @@ class PullRequestExampleTest {
         JsonNode compare =
                 LockstepMapper.yaml().readTree(Files.readString(WORKFLOW)).at("/jobs/compare/steps/6/run");
 
-        assertThat(bash(project + compare.textValue(), "")).isZero();
+        assertThat(bash(project + compare.stringValue(null), "")).isZero();
         assertThat(Files.readAllLines(directory.resolve("builds")))
                 .allMatch(build -> build.contains("-Dlockstep.version=7 -Dlockstep.repository=/m2"))
                 .satisfiesExactly(
@@ -82,12 +82,12 @@ class PullRequestExampleTest {
                         build -> assertThat(build).startsWith("merge").contains("baseline compare"));
         BenchSuite suite = BenchSuite.read(
                 directory.resolve("project/pull-request-suite.yaml").toString());
-        assertThat(suite.cases().get(0).scenario().path("nodes").asInt()).isEqualTo(5);
+        assertThat(suite.cases().get(0).scenario().path("nodes").asInt(0)).isEqualTo(5);
     }
 
     @Test
     void laterRunsUpdateTheirOwnCommentAndNoOther() throws Exception {
-        String marker = step.at("/env/MARKER").textValue();
+        String marker = step.at("/env/MARKER").stringValue(null);
         Files.writeString(directory.resolve("comments.json"), """
                 [{"id": 0, "user": {"login": "reviewer"}, "body": "%s copied"},
                  {"id": 1, "user": {"login": "github-actions[bot]"}, "body": "coverage"}]
@@ -110,7 +110,7 @@ class PullRequestExampleTest {
         assertThat(post("success", "unchanged")).isZero();
         Files.delete(directory.resolve("report/comparison.md"));
 
-        assertThat(bash(step.get("run").textValue(), "failure")).isZero();
+        assertThat(bash(step.get("run").stringValue(null), "failure")).isZero();
         assertThat(comments())
                 .singleElement()
                 .asString()
@@ -124,7 +124,7 @@ class PullRequestExampleTest {
 
         assertThat(post("success", report)).isZero();
         assertThat(comments()).singleElement().asString().endsWith(report);
-        assertThat(step.get("run").textValue()).doesNotContain("${{");
+        assertThat(step.get("run").stringValue(null)).doesNotContain("${{");
     }
 
     @Test
@@ -158,13 +158,13 @@ class PullRequestExampleTest {
 
     private int post(String result, String report) throws Exception {
         Files.writeString(directory.resolve("report/comparison.md"), report);
-        return bash(step.get("run").textValue(), result);
+        return bash(step.get("run").stringValue(null), result);
     }
 
     private List<String> comments() throws Exception {
         return LockstepMapper.json()
                 .readTree(Files.readString(directory.resolve("comments.json")))
-                .findValuesAsText("body");
+                .findValuesAsString("body");
     }
 
     private int bash(String script, String result) throws Exception {
@@ -178,7 +178,7 @@ class PullRequestExampleTest {
         environment.put("GITHUB_STEP_SUMMARY", "summary");
         environment.put("NUMBER", "7");
         environment.put("RESULT", result);
-        environment.put("MARKER", step.at("/env/MARKER").textValue());
+        environment.put("MARKER", step.at("/env/MARKER").stringValue(null));
         return builder.start().waitFor();
     }
 }

@@ -2,7 +2,6 @@ package dev.lockstep.cli.study;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.cli.CapturedOutput;
 import dev.lockstep.cli.Verbose;
 import dev.lockstep.data.LockstepMapper;
@@ -18,6 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 @Tag("ci")
 class SaturateCommandTest {
@@ -109,10 +109,10 @@ class SaturateCommandTest {
         Output output = saturate("--seeds", "1..2", "--json", "--precision", "5%");
         assertThat(output.out.lines()).hasSize(1);
         JsonNode report = LockstepMapper.json().readTree(output.out);
-        assertThat(report.get("saturation").get("mean").doubleValue()).isBetween(950.0, 1_100.0);
+        assertThat(report.get("saturation").get("mean").doubleValue(0)).isBetween(950.0, 1_100.0);
         JsonNode throughputs = report.at("/tables/throughputs/rows/0/values");
-        assertThat(throughputs.at("/optimal/value").doubleValue()).isBetween(900.0, 1_000.0);
-        assertThat(throughputs.at("/sustainable/value").doubleValue()).isBetween(900.0, 1_000.0);
+        assertThat(throughputs.at("/optimal/value").doubleValue(0)).isBetween(900.0, 1_000.0);
+        assertThat(throughputs.at("/sustainable/value").doubleValue(0)).isBetween(900.0, 1_000.0);
         assertThat(report.get("seeds")).hasSize(2);
         assertThat(report.get("curve").get(0).get("measures").has("operationsPerSecond"))
                 .isTrue();
@@ -169,7 +169,7 @@ class SaturateCommandTest {
         assertThat(LockstepMapper.json()
                         .readTree(found.out)
                         .findValue("keptRate")
-                        .asDouble())
+                        .asDouble(0))
                 .isBetween(18.0, 32.0);
     }
 

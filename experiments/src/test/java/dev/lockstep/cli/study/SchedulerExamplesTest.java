@@ -47,7 +47,7 @@ class SchedulerExamplesTest {
         String pod = LockstepMapper.yaml()
                 .readTree(Files.readString(EXAMPLES.resolve("sweep-kubernetes.yaml")))
                 .at("/spec/template/spec/containers/0/args/0")
-                .textValue();
+                .stringValue(null);
 
         assertThat(bash("-c", pod)).isEqualTo(expected);
         assertThat(bash(SLURM, "study.yaml")).isEqualTo(expected);

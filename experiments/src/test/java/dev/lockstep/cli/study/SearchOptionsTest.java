@@ -4,9 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.csv.CsvMapper;
-import com.fasterxml.jackson.dataformat.csv.CsvSchema;
 import dev.lockstep.cli.CapturedOutput;
 import dev.lockstep.cli.Verbose;
 import dev.lockstep.data.LockstepMapper;
@@ -29,6 +26,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.dataformat.csv.CsvMapper;
+import tools.jackson.dataformat.csv.CsvSchema;
 
 /** Lists, arms, durations, metrics and directories in saturate, tune and diagnose, and in their Java methods. */
 @Tag("ci")
@@ -65,14 +65,15 @@ class SearchOptionsTest {
         JsonNode alone =
                 run(SERVER, SATURATE + " --json --set options.serviceTime=20ms").json();
 
-        assertThat(cells.at("/0/passes").doubleValue()).isBetween(80.0, 120.0);
-        assertThat(cells.at("/1/parameters/options.serviceTime").textValue()).isEqualTo("20ms");
-        assertThat(cells.at("/1/verdict").textValue()).isEqualTo("FOUND");
+        assertThat(cells.at("/0/passes").doubleValue(0)).isBetween(80.0, 120.0);
+        assertThat(cells.at("/1/parameters/options.serviceTime").stringValue(null))
+                .isEqualTo("20ms");
+        assertThat(cells.at("/1/verdict").stringValue(null)).isEqualTo("FOUND");
         assertThat(cells.at("/1/curve")).isEqualTo(alone.get("curve"));
-        assertThat(cells.at("/1/atCapacity/rate").doubleValue())
+        assertThat(cells.at("/1/atCapacity/rate").doubleValue(0))
                 .isBetween(
-                        cells.at("/1/passes").doubleValue(),
-                        cells.at("/1/fails").doubleValue());
+                        cells.at("/1/passes").doubleValue(0),
+                        cells.at("/1/fails").doubleValue(0));
         assertThat(run(SERVER, grid + " --summary").out).containsPattern("at \\(op/s\\) +mean latency \\(ms\\)");
     }
 
@@ -81,7 +82,7 @@ class SearchOptionsTest {
         Output output = run(FAULTY, SATURATE + " --json --arm options.bug=NONE --arm options.bug=REPLICA", out());
 
         assertThat(output.exitCode).isOne();
-        assertThat(output.json().get("cells").findValuesAsText("verdict")).endsWith("AT_LIMIT", "CHECK_FAILED");
+        assertThat(output.json().get("cells").findValuesAsString("verdict")).endsWith("AT_LIMIT", "CHECK_FAILED");
         assertThat(table()).extracting(row -> row.get("capacityMark")).endsWith("lowerBound", "");
         assertThat(table().getLast()).containsEntry("capacity", "").containsEntry("operationsPerSecond", "");
     }
@@ -112,7 +113,7 @@ class SearchOptionsTest {
                 .orElseThrow();
 
         assertThat(measured).hasSameSizeAs(table());
-        assertThat(measured.at("/0/measures/latencyMeanMillis/mean").doubleValue())
+        assertThat(measured.at("/0/measures/latencyMeanMillis/mean").doubleValue(0))
                 .isEqualTo(mean(unchanged));
         assertThat(mean(unchanged) - mean(nearer)).isCloseTo(5, withinPercentage(10));
         assertThat(nearer).containsEntry("effect", "helped");
@@ -123,10 +124,10 @@ class SearchOptionsTest {
         JsonNode measured = run(SERVER, TUNE + " --json --measure latency.mean", out())
                 .json()
                 .get("measured");
-        double before = measured.at("/before/latencyMeanMillis/mean").doubleValue();
-        double after = measured.at("/after/latencyMeanMillis/mean").doubleValue();
+        double before = measured.at("/before/latencyMeanMillis/mean").doubleValue(0);
+        double after = measured.at("/after/latencyMeanMillis/mean").doubleValue(0);
 
-        assertThat(measured.get("seeds").textValue()).isEqualTo("3..4");
+        assertThat(measured.get("seeds").stringValue(null)).isEqualTo("3..4");
         assertThat(before - after).isCloseTo(8, withinPercentage(10));
         assertThat(table())
                 .filteredOn(row -> "3..4".equals(row.get("seeds")))

@@ -2,7 +2,6 @@ package dev.lockstep.cli.study;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.cli.CapturedOutput;
 import dev.lockstep.cli.Verbose;
 import dev.lockstep.data.LockstepMapper;
@@ -19,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 class SweepCommandTest {
 
@@ -91,10 +91,10 @@ class SweepCommandTest {
         assertThat(output.out.lines()).hasSize(1);
         assertThat(output.err).isEmpty();
         JsonNode report = LockstepMapper.json().readTree(output.out);
-        assertThat(report.get("runs").intValue()).isEqualTo(4);
-        assertThat(report.get("complete").booleanValue()).isTrue();
+        assertThat(report.get("runs").intValue(0)).isEqualTo(4);
+        assertThat(report.get("complete").booleanValue(false)).isTrue();
         JsonNode cell = report.get("cells").get(1);
-        assertThat(cell.get("parameters").get("nodes").textValue()).isEqualTo("5");
+        assertThat(cell.get("parameters").get("nodes").stringValue(null)).isEqualTo("5");
         assertThat(cell.get("measures").get("latencyP99Millis").get("halfWidth").isNumber())
                 .isTrue();
     }

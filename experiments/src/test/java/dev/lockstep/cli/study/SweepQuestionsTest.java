@@ -2,7 +2,6 @@ package dev.lockstep.cli.study;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.cli.Verbose;
 import dev.lockstep.data.LockstepMapper;
 import java.io.ByteArrayOutputStream;
@@ -23,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** What a sweep can be asked beyond the means of its cells. */
 @Tag("ci")
@@ -148,9 +148,9 @@ class SweepQuestionsTest {
         Output output = sweep("--seeds", "1..31", "--until", "throughput +-0.001", "--json");
         assertThat(output.exitCode).isZero();
         JsonNode report = LockstepMapper.json().readTree(output.out);
-        assertThat(report.get("complete").booleanValue()).isTrue();
-        assertThat(report.get("until").get(0).textValue()).endsWith("reached in 0 of 1 cell");
-        assertThat(report.get("until").get(1).textValue()).startsWith("not reached in cell 0 with 31 seeds: ±");
+        assertThat(report.get("complete").booleanValue(false)).isTrue();
+        assertThat(report.get("until").get(0).stringValue(null)).endsWith("reached in 0 of 1 cell");
+        assertThat(report.get("until").get(1).stringValue(null)).startsWith("not reached in cell 0 with 31 seeds: ±");
     }
 
     @Test
@@ -187,8 +187,8 @@ class SweepQuestionsTest {
         assertThat(output.err).isEmpty();
         JsonNode points = LockstepMapper.json().readTree(output.out).at("/tables/pareto/rows");
         assertThat(points).hasSize(4);
-        assertThat(points.get(0).at("/values/front").textValue()).isEqualTo("yes");
-        assertThat(points.get(3).at("/values/front").textValue()).isEqualTo("no");
+        assertThat(points.get(0).at("/values/front").stringValue(null)).isEqualTo("yes");
+        assertThat(points.get(3).at("/values/front").stringValue(null)).isEqualTo("no");
     }
 
     @Test
@@ -236,7 +236,7 @@ class SweepQuestionsTest {
         JsonNode report = LockstepMapper.json().readTree(output.out);
         assertThat(report.at("/tables/estimates/rows/0/values/bootstrap/low95").isNumber())
                 .isTrue();
-        assertThat(report.at("/arms/0").textValue()).isEqualTo("nodes=3");
+        assertThat(report.at("/arms/0").stringValue(null)).isEqualTo("nodes=3");
     }
 
     @ParameterizedTest

@@ -2,7 +2,6 @@ package dev.lockstep.cli.study;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.cli.CapturedOutput;
 import dev.lockstep.cli.ExitCode;
 import dev.lockstep.cli.Verbose;
@@ -22,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** {@code tune} and {@code diagnose} on a small cluster far apart, whose window has room for one message. */
 @Tag("ci")
@@ -136,7 +136,7 @@ class TuneCommandTest {
         String one = run("tune", "--maximize=throughput", BATCH, WINDOW, "--seeds=1..2", "--json", "--parallel=1").out;
         assertThat(run("tune", "--maximize=throughput", BATCH, WINDOW, "--seeds=1..2", "--json", "--parallel=3").out)
                 .isEqualTo(one);
-        assertThat(LockstepMapper.json().readTree(one).at("/effects/outcome").textValue())
+        assertThat(LockstepMapper.json().readTree(one).at("/effects/outcome").stringValue(null))
                 .isEqualTo("RANKED");
     }
 
@@ -195,9 +195,9 @@ class TuneCommandTest {
         assertThat(output.exitCode).isZero();
         JsonNode json = LockstepMapper.json().readTree(output.out);
         JsonNode steps = json.at("/tables/steps/rows");
-        assertThat(steps.at("/0/values/decision").textValue()).isEqualTo("crosses latency.p99<400ms");
-        assertThat(steps.at("/1/values/decision").textValue()).isEqualTo("kept: meets the thresholds");
-        assertThat(json.at("/tables/result/rows").findValuesAsText("verdict")).containsExactly(RunValues.CROSSED, "");
+        assertThat(steps.at("/0/values/decision").stringValue(null)).isEqualTo("crosses latency.p99<400ms");
+        assertThat(steps.at("/1/values/decision").stringValue(null)).isEqualTo("kept: meets the thresholds");
+        assertThat(json.at("/tables/result/rows").findValuesAsString("verdict")).containsExactly(RunValues.CROSSED, "");
     }
 
     @Tag("full")
@@ -236,7 +236,7 @@ class TuneCommandTest {
     void theProtocolSaysWhatIsWorthATry() {
         Output output = run("tune", "--maximize", "throughput", "--budget", "1ns", "--json");
         JsonNode over = LockstepMapper.json().readTree(output.out).get("over");
-        assertThat(over.get(0).textValue()).isEqualTo("options.replication.maxBatchEntries=1..4096");
+        assertThat(over.get(0).stringValue(null)).isEqualTo("options.replication.maxBatchEntries=1..4096");
     }
 
     @ParameterizedTest
@@ -320,9 +320,11 @@ class TuneCommandTest {
         Output output = run("diagnose", "--seeds", "1..2", "--minimize", "latency.p99", "--json");
         JsonNode json = LockstepMapper.json().readTree(output.out);
         assertThat(output.out.lines()).hasSize(1);
-        assertThat(json.get("goal").textValue()).isEqualTo("minimize latency.p99");
-        assertThat(json.at("/tables/evidence/rows/0/labels/limit").textValue()).isEqualTo("batch size");
-        assertThat(json.at("/tables/changes/rows/1/values/effect").textValue()).isEqualTo("helped");
+        assertThat(json.get("goal").stringValue(null)).isEqualTo("minimize latency.p99");
+        assertThat(json.at("/tables/evidence/rows/0/labels/limit").stringValue(null))
+                .isEqualTo("batch size");
+        assertThat(json.at("/tables/changes/rows/1/values/effect").stringValue(null))
+                .isEqualTo("helped");
     }
 
     private Output run(String command, String... words) {

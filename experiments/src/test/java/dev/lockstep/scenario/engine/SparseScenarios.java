@@ -1,13 +1,13 @@
 package dev.lockstep.scenario.engine;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.TextFiles;
 import dev.lockstep.stored.Project;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.SplittableRandom;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Generates scenario files as users write them, with most fields omitted. Some are invalid. */
 final class SparseScenarios {
@@ -48,7 +48,7 @@ final class SparseScenarios {
     }
 
     private static ObjectNode pick(JsonNode alternatives, SplittableRandom random) {
-        return alternatives.get(random.nextInt(alternatives.size())).deepCopy();
+        return alternatives.get(random.nextInt(alternatives.size())).deepCopy().asObject();
     }
 
     private static void merge(ObjectNode base, ObjectNode part) {

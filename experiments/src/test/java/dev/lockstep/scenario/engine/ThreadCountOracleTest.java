@@ -2,9 +2,6 @@ package dev.lockstep.scenario.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.explore.Pins;
@@ -24,6 +21,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Generated scenarios have the same result whether or not their observers are deferred, on any number of threads. With one
@@ -66,7 +66,7 @@ class ThreadCountOracleTest {
     }
 
     private static void assertSameWithAndWithoutViolation(Scenario scenario, long seed) {
-        long events = assertSameOnAnyThreads(scenario, seed).path("events").asLong();
+        long events = assertSameOnAnyThreads(scenario, seed).path("events").asLong(0);
         boolean hasFailed = withStrictChecks(scenario, seed)
                 .map(strict ->
                         !assertSameOnAnyThreads(strict, seed).path("violations").isEmpty())

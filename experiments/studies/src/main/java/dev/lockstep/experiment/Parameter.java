@@ -1,6 +1,6 @@
 package dev.lockstep.experiment;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.data.JsonNodes;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.scenario.ScenarioBuilder;
 import dev.lockstep.scenario.syntax.FieldAssignment;
@@ -16,6 +16,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A varied parameter, with its Java values converted to the text that names cells.
@@ -104,7 +105,7 @@ record Parameter(
     }
 
     private static String treeText(JsonNode tree) {
-        return tree.isValueNode() ? tree.asText() : LockstepMapper.json().write(tree);
+        return tree.isValueNode() ? JsonNodes.text(tree) : LockstepMapper.json().write(tree);
     }
 
     private static Axis axis(String name, List<String> texts) {

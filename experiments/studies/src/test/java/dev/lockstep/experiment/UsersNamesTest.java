@@ -2,7 +2,6 @@ package dev.lockstep.experiment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.results.Summary;
 import dev.lockstep.scenario.Scenario;
@@ -14,6 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** Users' names for scenarios, arms, parameters and metrics stay text in every format. */
 class UsersNamesTest {

@@ -1,7 +1,5 @@
 package dev.lockstep.data;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import dev.lockstep.node.Internal;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -16,6 +14,8 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 import java.util.zip.ZipFile;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 
 /**
  * Resolves the class path that a scenario names in {@code options.jars}. An entry is a jar, a class directory, a glob in
@@ -84,8 +84,8 @@ public final class ClassPathEntries {
         JsonNode copy = options.deepCopy();
         for (ArrayNode entries : listsIn(copy)) {
             for (int i = 0; i < entries.size(); i++) {
-                if (entries.get(i).isTextual()) {
-                    entries.set(i, locate("options." + OPTION, entries.get(i).textValue(), scenarioFile));
+                if (entries.get(i).isString()) {
+                    entries.set(i, locate("options." + OPTION, entries.get(i).stringValue(null), scenarioFile));
                 }
             }
         }
@@ -94,7 +94,7 @@ public final class ClassPathEntries {
 
     /** Returns the lists of entries in a tree of options: its own, and that of each kind of node. */
     public static List<ArrayNode> listsIn(JsonNode options) {
-        return Stream.concat(Stream.of(options), JsonNodes.values(options.path("kinds")))
+        return Stream.concat(Stream.of(options), options.path("kinds").valueStream())
                 .map(owner -> owner.path(OPTION))
                 .filter(JsonNode::isArray)
                 .map(ArrayNode.class::cast)

@@ -1,48 +1,46 @@
 package dev.lockstep.data;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.dataformat.csv.CsvFactory;
-import com.fasterxml.jackson.dataformat.csv.CsvParser;
-import com.fasterxml.jackson.dataformat.csv.CsvSchema;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.databind.ObjectReader;
+import tools.jackson.dataformat.csv.CsvFactory;
+import tools.jackson.dataformat.csv.CsvMapper;
+import tools.jackson.dataformat.csv.CsvReadFeature;
+import tools.jackson.dataformat.csv.CsvSchema;
 
 /** Iterates over the rows of a CSV text, skipping empty rows and comment lines that start with #. */
 final class CsvRowReader implements Iterator<Table.Row> {
 
-    private static final CsvFactory FACTORY = CsvFactory.builder()
-            .enable(CsvParser.Feature.WRAP_AS_ARRAY)
-            .enable(CsvParser.Feature.ALLOW_COMMENTS)
-            .enable(CsvParser.Feature.SKIP_EMPTY_LINES)
-            .enable(CsvParser.Feature.TRIM_SPACES)
-            .streamReadConstraints(StreamReadConstraints.builder()
-                    .maxStringLength(Integer.MAX_VALUE)
+    private static final ObjectReader READER = new CsvMapper(CsvFactory.builder()
+                    .enable(CsvReadFeature.WRAP_AS_ARRAY)
+                    .enable(CsvReadFeature.ALLOW_COMMENTS)
+                    .enable(CsvReadFeature.SKIP_EMPTY_LINES)
+                    .enable(CsvReadFeature.TRIM_SPACES)
+                    .streamReadConstraints(StreamReadConstraints.builder()
+                            .maxStringLength(Integer.MAX_VALUE)
+                            .build())
                     .build())
-            .build();
+            .reader();
 
     private final NamedText text;
-    private final CsvParser parser;
+    private final JsonParser parser;
     private Table.@Nullable Row next;
     private int lastLine;
 
     CsvRowReader(NamedText text, char separator) {
         this.text = text;
-        try {
-            parser = FACTORY.createParser(text.text());
-            parser.setSchema(CsvSchema.emptySchema().withColumnSeparator(separator));
-            // Consume the start of the array that wraps all rows.
-            parser.nextToken();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        parser = READER.with(CsvSchema.emptySchema().withColumnSeparator(separator))
+                .createParser(text.text());
+        // Consume the start of the array that wraps all rows.
+        parser.nextToken();
         next = read();
     }
 
@@ -73,7 +71,7 @@ final class CsvRowReader implements Iterator<Table.Row> {
                 }
             }
             return null;
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             boolean isOpen = e.getOriginalMessage().startsWith("Missing closing quote");
             int line = isOpen ? lastLine + 1 : e.getLocation().getLineNr();
             throw text.invalid(
@@ -81,19 +79,17 @@ final class CsvRowReader implements Iterator<Table.Row> {
                     isOpen
                             ? "or a later line opens a quote that is never closed"
                             : "must have a separator directly after a closing quote");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 
-    private Table.Row readRow() throws IOException {
+    private Table.Row readRow() {
         List<String> cells = new ArrayList<>();
         int line = 0;
         while (parser.nextToken() == JsonToken.VALUE_STRING) {
             if (line == 0) {
                 line = parser.currentTokenLocation().getLineNr();
             }
-            cells.add(strip(parser.getText()));
+            cells.add(strip(parser.getString()));
         }
         lastLine = line;
         return new Table.Row(line, cells);

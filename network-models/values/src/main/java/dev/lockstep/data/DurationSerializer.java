@@ -1,22 +1,19 @@
 package dev.lockstep.data;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.databind.SerializerProvider;
-import com.fasterxml.jackson.databind.ser.std.StdScalarSerializer;
-import java.io.IOException;
 import java.time.Duration;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.ser.std.StdScalarSerializer;
 
 /** Serializes a duration in its canonical form. */
 final class DurationSerializer extends StdScalarSerializer<Duration> {
-
-    private static final long serialVersionUID = 1L;
 
     DurationSerializer() {
         super(Duration.class);
     }
 
     @Override
-    public void serialize(Duration value, JsonGenerator generator, SerializerProvider provider) throws IOException {
+    public void serialize(Duration value, JsonGenerator generator, SerializationContext provider) {
         generator.writeString(DurationText.format(value));
     }
 }

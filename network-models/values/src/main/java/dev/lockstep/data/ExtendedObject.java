@@ -1,22 +1,22 @@
 package dev.lockstep.data;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.SerializableString;
-import com.fasterxml.jackson.core.util.JsonGeneratorDelegate;
-import com.fasterxml.jackson.databind.JsonSerializable;
-import com.fasterxml.jackson.databind.SerializerProvider;
-import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
 import dev.lockstep.node.Internal;
-import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.SerializableString;
+import tools.jackson.core.TokenStreamContext;
+import tools.jackson.core.util.JsonGeneratorDelegate;
+import tools.jackson.databind.JacksonSerializable;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.jsontype.TypeSerializer;
 
 /**
  * Serializes as the object of a value with more fields at its end, except those that it has already. Unlike adding the fields
  * to a tree, this does not copy the value, which for a large cluster has millions of numbers.
  */
 @Internal
-public final class ExtendedObject extends JsonSerializable.Base {
+public final class ExtendedObject extends JacksonSerializable.Base {
     private final Object value;
     private final Map<String, Object> fields;
 
@@ -30,38 +30,41 @@ public final class ExtendedObject extends JsonSerializable.Base {
     }
 
     @Override
-    public void serialize(JsonGenerator generator, SerializerProvider provider) throws IOException {
-        int depth = generator.getOutputContext().getNestingDepth() + 1;
+    public void serialize(JsonGenerator generator, SerializationContext provider) {
+        TokenStreamContext outside = generator.streamWriteContext();
         Map<String, Object> missing = new LinkedHashMap<>(fields);
-        provider.defaultSerializeValue(value, new JsonGeneratorDelegate(generator, false) {
-            @Override
-            public void writeFieldName(String name) throws IOException {
-                if (generator.getOutputContext().getNestingDepth() == depth) {
-                    missing.remove(name);
-                }
-                generator.writeFieldName(name);
-            }
-
-            @Override
-            public void writeFieldName(SerializableString name) throws IOException {
-                writeFieldName(name.getValue());
-            }
-
-            @Override
-            public void writeEndObject() throws IOException {
-                if (generator.getOutputContext().getNestingDepth() == depth) {
-                    for (Map.Entry<String, Object> field : missing.entrySet()) {
-                        provider.defaultSerializeField(field.getKey(), field.getValue(), generator);
+        provider.writeValue(
+                new JsonGeneratorDelegate(generator, false) {
+                    @Override
+                    public JsonGenerator writeName(String name) {
+                        if (outside.equals(generator.streamWriteContext().getParent())) {
+                            missing.remove(name);
+                        }
+                        generator.writeName(name);
+                        return this;
                     }
-                }
-                generator.writeEndObject();
-            }
-        });
+
+                    @Override
+                    public JsonGenerator writeName(SerializableString name) {
+                        return writeName(name.getValue());
+                    }
+
+                    @Override
+                    public JsonGenerator writeEndObject() {
+                        if (outside.equals(generator.streamWriteContext().getParent())) {
+                            for (Map.Entry<String, Object> field : missing.entrySet()) {
+                                provider.defaultSerializeProperty(field.getKey(), field.getValue(), generator);
+                            }
+                        }
+                        generator.writeEndObject();
+                        return this;
+                    }
+                },
+                value);
     }
 
     @Override
-    public void serializeWithType(JsonGenerator generator, SerializerProvider provider, TypeSerializer types)
-            throws IOException {
+    public void serializeWithType(JsonGenerator generator, SerializationContext provider, TypeSerializer types) {
         serialize(generator, provider);
     }
 }

@@ -1,15 +1,14 @@
 package dev.lockstep.data;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.databind.DeserializationContext;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.JsonSerializer;
-import com.fasterxml.jackson.databind.SerializerProvider;
-import com.fasterxml.jackson.databind.deser.std.StdDeserializer;
-import com.fasterxml.jackson.databind.module.SimpleModule;
 import dev.lockstep.node.ExtraValue;
-import java.io.IOException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.deser.std.StdDeserializer;
+import tools.jackson.databind.module.SimpleModule;
 
 /** Reads and writes an {@link ExtraValue}, whose type follows from how it is written. */
 final class ExtraValues {
@@ -22,41 +21,38 @@ final class ExtraValues {
     }
 
     private static final class Deserializer extends StdDeserializer<ExtraValue> {
-        private static final long serialVersionUID = 1L;
-
         Deserializer() {
             super(ExtraValue.class);
         }
 
         @Override
-        public ExtraValue deserialize(JsonParser parser, DeserializationContext context) throws IOException {
+        public ExtraValue deserialize(JsonParser parser, DeserializationContext context) {
             JsonNode tree = context.readTree(parser);
             if (tree.isIntegralNumber() && tree.canConvertToLong()) {
-                return new ExtraValue(tree.longValue());
+                return new ExtraValue(tree.longValue(0));
             } else if (tree.isNumber()) {
-                return new ExtraValue(tree.doubleValue());
+                return new ExtraValue(tree.doubleValue(0));
             } else if (tree.isBoolean()) {
-                return new ExtraValue(tree.booleanValue());
-            } else if (!tree.isTextual()) {
+                return new ExtraValue(tree.booleanValue(false));
+            } else if (!tree.isString()) {
                 throw new FieldException(
                         parser, FieldException.Kind.VALUE, "must be a number, boolean, duration or text");
             }
             try {
-                return new ExtraValue(DurationText.parse(tree.textValue()));
+                return new ExtraValue(DurationText.parse(tree.stringValue(null)));
             } catch (IllegalArgumentException noDuration) {
-                return new ExtraValue(tree.textValue());
+                return new ExtraValue(tree.stringValue(null));
             }
         }
     }
 
-    private static final class Serializer extends JsonSerializer<ExtraValue> {
+    private static final class Serializer extends ValueSerializer<ExtraValue> {
 
         @Override
-        public void serialize(ExtraValue extra, JsonGenerator generator, SerializerProvider provider)
-                throws IOException {
+        public void serialize(ExtraValue extra, JsonGenerator generator, SerializationContext provider) {
             // as an int if it fits, so that the tree equals one that was parsed
             Object value = extra.fits(int.class) ? (Object) ((Long) extra.value()).intValue() : extra.value();
-            provider.defaultSerializeValue(value, generator);
+            provider.writeValue(generator, value);
         }
     }
 }

@@ -1,12 +1,12 @@
 package dev.lockstep.data;
 
-import com.fasterxml.jackson.databind.JsonMappingException;
 import java.io.Closeable;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.DatabindException;
 
 /** An error in one field, thrown before its path is known. Jackson adds the path as the exception propagates. */
-final class FieldException extends JsonMappingException {
+final class FieldException extends DatabindException {
 
     private static final long serialVersionUID = 1L;
 

@@ -1,16 +1,16 @@
 package dev.lockstep.data;
 
-import com.fasterxml.jackson.databind.JavaType;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.node.Internal;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** An inclusive range of ids, written {@code 0..499} or {@code 0-499}. */
 @Internal
@@ -70,13 +70,13 @@ public record IdRange(int first, int last) {
             return expandKeys(field, value, type.getContentType());
         } else if (!type.isCollectionLikeType()
                 || !type.getContentType().hasRawClass(Integer.class)
-                || !(value.isArray() || matches(value.asText()))) {
+                || !(value.isArray() || matches(JsonNodes.text(value)))) {
             return value;
         }
         ArrayNode ids = JsonNodeFactory.instance.arrayNode();
         for (JsonNode item : value.isArray() ? value : List.of(value)) {
-            if (item.isTextual() && matches(item.asText())) {
-                parse(field, item.asText()).ids().forEach(ids::add);
+            if (item.isString() && matches(JsonNodes.text(item))) {
+                parse(field, JsonNodes.text(item)).ids().forEach(ids::add);
                 if (ids.size() > MAX_IDS) {
                     throw new IllegalArgumentException(field + "=" + value + " must have at most " + MAX_IDS + " ids");
                 }

@@ -1,16 +1,15 @@
 package dev.lockstep.data;
 
-import com.fasterxml.jackson.core.exc.InputCoercionException;
-import com.fasterxml.jackson.databind.JsonMappingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.exc.MismatchedInputException;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.exc.InputCoercionException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.exc.MismatchedInputException;
 
 /** Converts Jackson exceptions into one-line messages with the path, the value and the violated rule. */
 final class InputErrors {
@@ -19,27 +18,24 @@ final class InputErrors {
 
     private InputErrors() {}
 
-    static InvalidInputException explain(IOException error, JsonNode tree) {
-        if (!(error instanceof JsonMappingException mapping)) {
-            return new InvalidInputException(String.valueOf(error.getMessage()), error);
-        }
-        String path = path(mapping);
-        String value = value(mapping, tree);
-        String rule = ruleOf(mapping);
+    static InvalidInputException explain(JacksonException error, JsonNode tree) {
+        String path = path(error);
+        String value = value(error, tree);
+        String rule = ruleOf(error);
         if (rule != null) {
             String hint = rule.equals(allowed(String.class))
-                            && node(mapping, tree).isValueNode()
-                            && !node(mapping, tree).isNull()
-                    ? quotingHint(node(mapping, tree), value)
+                            && node(error, tree).isValueNode()
+                            && !node(error, tree).isNull()
+                    ? quotingHint(node(error, tree), value)
                     : "";
             return new InvalidInputException(compose(FieldException.Kind.VALUE, path, value, rule + hint), error);
         }
-        if (mapping instanceof FieldException field) {
+        if (error instanceof FieldException field) {
             return new InvalidInputException(compose(field.kind(), path, value, field.getOriginalMessage()), error);
         }
-        String original = mapping.getCause() instanceof IllegalArgumentException rejection
+        String original = error.getCause() instanceof IllegalArgumentException rejection
                 ? String.valueOf(rejection.getMessage())
-                : mapping.getOriginalMessage();
+                : error.getOriginalMessage();
         String message = original.lines().findFirst().orElse("");
         return new InvalidInputException(compose(FieldException.Kind.OTHER, path, value, message), error);
     }
@@ -50,7 +46,7 @@ final class InputErrors {
     }
 
     /** Returns the violated rule, to append to {@code path=value}, or null if the error is not about a value. */
-    static @Nullable String ruleOf(JsonMappingException error) {
+    static @Nullable String ruleOf(JacksonException error) {
         FieldException field = error instanceof FieldException own ? own : null;
         if (error.getCause() instanceof IllegalArgumentException rejection) {
             field = FieldException.ofText(null, rejection);
@@ -59,7 +55,7 @@ final class InputErrors {
             return field.kind() == FieldException.Kind.VALUE ? field.getOriginalMessage() : null;
         } else if (error instanceof MismatchedInputException mismatch && mismatch.getTargetType() != null) {
             return allowed(mismatch.getTargetType());
-        } else if (error.getCause() instanceof InputCoercionException coercion) {
+        } else if (error instanceof InputCoercionException coercion) {
             return allowed(coercion.getTargetType()) + " of at most " + largest(coercion.getTargetType());
         }
         return null;
@@ -124,29 +120,29 @@ final class InputErrors {
         };
     }
 
-    static String path(JsonMappingException error) {
+    static String path(JacksonException error) {
         StringBuilder path = new StringBuilder();
-        for (JsonMappingException.Reference step : error.getPath()) {
-            if (step.getFieldName() == null) {
+        for (JacksonException.Reference step : error.getPath()) {
+            if (step.getPropertyName() == null) {
                 path.append('[').append(step.getIndex()).append(']');
             } else {
-                path.append(path.length() == 0 ? "" : ".").append(step.getFieldName());
+                path.append(path.length() == 0 ? "" : ".").append(step.getPropertyName());
             }
         }
         return path.toString();
     }
 
-    private static JsonNode node(JsonMappingException error, JsonNode tree) {
+    private static JsonNode node(JacksonException error, JsonNode tree) {
         JsonNode node = tree;
-        for (JsonMappingException.Reference step : error.getPath()) {
-            node = step.getFieldName() == null ? node.path(step.getIndex()) : node.path(step.getFieldName());
+        for (JacksonException.Reference step : error.getPath()) {
+            node = step.getPropertyName() == null ? node.path(step.getIndex()) : node.path(step.getPropertyName());
         }
         return node;
     }
 
-    private static String value(JsonMappingException error, JsonNode tree) {
+    private static String value(JacksonException error, JsonNode tree) {
         JsonNode node = node(error, tree);
-        String text = node.isTextual() ? node.textValue() : node.toString();
+        String text = node.isString() ? node.stringValue(null) : node.toString();
         return text.length() <= MAX_VALUE_LENGTH ? text : text.substring(0, MAX_VALUE_LENGTH) + "...";
     }
 }

@@ -1,6 +1,5 @@
 package dev.lockstep.data;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.node.Internal;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Predicate;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Keeps the outputs of the Java API from replacing its inputs. A scenario has the contents of its files but not their names, so this
@@ -26,9 +26,9 @@ public final class InputFiles {
 
     private record Input(String field, int textHash) {
         boolean isIn(JsonNode tree) {
-            return tree.isTextual()
-                    ? tree.textValue().hashCode() == textHash
-                    : JsonNodes.values(tree).anyMatch(this::isIn);
+            return tree.isString()
+                    ? tree.stringValue(null).hashCode() == textHash
+                    : tree.valueStream().anyMatch(this::isIn);
         }
     }
 

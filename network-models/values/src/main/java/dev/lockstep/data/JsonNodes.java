@@ -1,30 +1,29 @@
 package dev.lockstep.data;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.node.Internal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
-import java.util.function.BiConsumer;
-import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.POJONode;
 
-/** Methods that {@link JsonNode} lacks in the oldest supported Jackson. */
+/** Helpers for Jackson's trees. */
 @Internal
 public final class JsonNodes {
 
     private JsonNodes() {}
 
-    /** Returns the items of an array or the values of an object. Other nodes have none. */
-    public static Stream<JsonNode> values(JsonNode node) {
-        return StreamSupport.stream(node.spliterator(), false);
-    }
-
-    /** Visits the fields of an object in order. Other nodes have none. */
-    public static void forEachField(JsonNode node, BiConsumer<String, JsonNode> action) {
-        node.properties().forEach(field -> action.accept(field.getKey(), field.getValue()));
+    /**
+     * Returns a scalar as it is written in a document, or an empty string for a list, an object or a missing node. Unlike
+     * {@link JsonNode#asString()}, this accepts any input of a user, and shows a null as {@code null}.
+     */
+    public static String text(JsonNode node) {
+        if (node instanceof POJONode embedded) {
+            return String.valueOf(embedded.getPojo());
+        }
+        return node.isNull() ? "null" : node.asString("");
     }
 
     /** Reads a JSON resource of a class. */

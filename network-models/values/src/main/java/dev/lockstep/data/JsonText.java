@@ -1,18 +1,17 @@
 package dev.lockstep.data;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonStreamContext;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.core.json.JsonReadFeature;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.exc.MismatchedInputException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import java.io.IOException;
 import java.util.Map;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.TokenStreamContext;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonReadFeature;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.exc.MismatchedInputException;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Parses JSON into a tree. Comments and trailing commas are allowed. */
 final class JsonText {
@@ -30,7 +29,6 @@ final class JsonText {
             .build();
 
     private static final JsonMapper MAPPER = JsonMapper.builder(FACTORY)
-            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .enable(DeserializationFeature.FAIL_ON_READING_DUP_TREE_KEY)
             .build();
 
@@ -53,7 +51,7 @@ final class JsonText {
     static JsonNode read(String text) {
         try {
             return MAPPER.readTree(text);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             String where = e.getLocation() == null
                     ? ""
                     : "line " + e.getLocation().getLineNr() + ", column "
@@ -69,27 +67,27 @@ final class JsonText {
      * Adds the one-based line of each field and list item to {@code lines}, keyed by the path used in error messages.
      */
     static void locate(String text, Map<String, Integer> lines) {
-        try (JsonParser parser = FACTORY.createParser(text)) {
+        try (JsonParser parser = MAPPER.createParser(text)) {
             while (parser.nextToken() != null) {
                 lines.putIfAbsent(
-                        path(parser.getParsingContext()),
+                        path(parser.streamReadContext()),
                         parser.currentTokenLocation().getLineNr());
             }
-        } catch (IOException e) {
+        } catch (JacksonException e) {
             throw new InvalidInputException("invalid JSON", e);
         }
     }
 
-    private static String path(JsonStreamContext context) {
+    private static String path(TokenStreamContext context) {
         if (context.inRoot()) {
             return "";
         }
-        JsonStreamContext parent = context.getParent();
+        TokenStreamContext parent = context.getParent();
         String above = parent == null ? "" : path(parent);
         if (context.inArray()) {
             return context.hasCurrentIndex() ? above + "[" + context.getCurrentIndex() + "]" : above;
         }
-        String name = context.getCurrentName();
+        String name = context.currentName();
         return name == null ? above : above.isEmpty() ? name : above + "." + name;
     }
 }

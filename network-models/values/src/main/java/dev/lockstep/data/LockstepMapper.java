@@ -2,31 +2,26 @@ package dev.lockstep.data;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamWriteFeature;
-import com.fasterxml.jackson.core.json.JsonWriteFeature;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.MapperFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.cfg.CoercionAction;
-import com.fasterxml.jackson.databind.cfg.CoercionInputShape;
-import com.fasterxml.jackson.databind.cfg.MapperBuilder;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.type.LogicalType;
-import com.fasterxml.jackson.databind.type.TypeFactory;
-import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
-import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import com.fasterxml.jackson.module.paramnames.ParameterNamesModule;
 import dev.lockstep.library.Libraries;
 import dev.lockstep.node.Internal;
-import java.io.IOException;
 import java.io.Writer;
 import java.lang.reflect.RecordComponent;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamWriteFeature;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JacksonModule;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.MapperFeature;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.cfg.CoercionAction;
+import tools.jackson.databind.cfg.CoercionInputShape;
+import tools.jackson.databind.type.LogicalType;
+import tools.jackson.databind.type.TypeFactory;
+import tools.jackson.databind.util.SimpleLookupCache;
 
 /**
  * A strict JSON and YAML mapper for Lockstep's values. The package documentation describes the format.
@@ -42,10 +37,10 @@ public final class LockstepMapper {
     private final boolean isYaml;
     private volatile ObjectMapper mapper;
 
-    private LockstepMapper(Supplier<ObjectMapper> factory) {
+    private LockstepMapper(Supplier<ObjectMapper> factory, boolean isYaml) {
         this.factory = factory;
         this.mapper = factory.get();
-        this.isYaml = mapper instanceof YAMLMapper;
+        this.isYaml = isYaml;
     }
 
     /** Returns the name that a record component has in a document. */
@@ -76,11 +71,7 @@ public final class LockstepMapper {
     /** Drops the cached serializers and deserializers, which would keep the classes of a closed plug-in loaded. */
     @Internal
     public static void clearCaches() {
-        // before Jackson 2.19, a mapper cannot drop its deserializers
-        Instances.JSON.mapper = Instances.JSON.factory.get();
-        Instances.SETTINGS.mapper = Instances.SETTINGS.factory.get();
-        Instances.YAML.mapper = Instances.YAML.factory.get();
-        TypeFactory.defaultInstance().clearCache();
+        Stream.of(Instances.JSON, Instances.SETTINGS, Instances.YAML).forEach(one -> one.mapper = one.factory.get());
     }
 
     /** Parses a value of the given type. */
@@ -129,7 +120,7 @@ public final class LockstepMapper {
     public <T> T bind(JsonNode tree, Class<T> type) {
         try {
             return mapper.treeToValue(tree, type);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw InputErrors.explain(e, tree);
         }
     }
@@ -139,7 +130,7 @@ public final class LockstepMapper {
     public <T> T bind(JsonNode tree, Class<T> type, Class<?> open, @Nullable Class<?> subtype) {
         try {
             return mapper.reader().withAttribute(open, subtype).treeToValue(tree, type);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw InputErrors.explain(e, tree);
         }
     }
@@ -149,21 +140,26 @@ public final class LockstepMapper {
     public <T extends Record> T bindOver(T defaults, JsonNode tree) {
         try {
             return (T) mapper.readerForUpdating(defaults).readValue(tree);
-        } catch (IOException e) {
+        } catch (JacksonException e) {
             throw InputErrors.explain(e, tree);
         }
     }
 
     /** Converts a value to a tree. */
     public JsonNode toTree(Object value) {
-        return mapper.valueToTree(value);
+        try {
+            // valueToTree fails on a number of a class that Jackson does not know
+            return mapper.convertValue(value, JsonNode.class);
+        } catch (JacksonException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
     }
 
     /** Serializes a value or a tree. */
     public String write(Object value) {
         try {
-            return mapper.writeValueAsString(value);
-        } catch (JsonProcessingException e) {
+            return fromJson(mapper.writeValueAsString(value));
+        } catch (JacksonException e) {
             throw new IllegalStateException("cannot serialize " + value, e);
         }
     }
@@ -172,22 +168,27 @@ public final class LockstepMapper {
     @Internal
     public String writeWithSortedSets(Object value) {
         try {
-            return mapper.writer()
+            return fromJson(mapper.writer()
                     .withAttribute(StableOrder.SORTS_ALL_SETS, true)
-                    .writeValueAsString(value);
-        } catch (JsonProcessingException e) {
+                    .writeValueAsString(value));
+        } catch (JacksonException e) {
             throw new IllegalStateException("cannot serialize " + value, e);
         }
     }
 
-    /** Serializes a value or a tree without holding the whole text in memory. The writer is flushed and stays open. */
+    private String fromJson(String json) {
+        return isYaml ? YamlText.fromJson(json) : json;
+    }
+
+    /** Serializes a value or a tree as JSON, without holding the whole text in memory. The writer is flushed and stays open. */
     @Internal
     public void write(Object value, Writer out) {
+        if (isYaml) {
+            throw new IllegalStateException("only JSON is streamed");
+        }
         try {
-            mapper.writer()
-                    .without(StreamWriteFeature.AUTO_CLOSE_TARGET.mappedFeature())
-                    .writeValue(out, value);
-        } catch (IOException e) {
+            mapper.writer().without(StreamWriteFeature.AUTO_CLOSE_TARGET).writeValue(out, value);
+        } catch (JacksonException e) {
             throw new IllegalStateException(
                     "cannot serialize a " + value.getClass().getName(), e);
         }
@@ -196,26 +197,21 @@ public final class LockstepMapper {
     /** Initialized after the check of Jackson's version. */
     private static final class Instances {
 
-        static final LockstepMapper JSON = new LockstepMapper(
-                () -> configure(JsonMapper.builder().disable(JsonWriteFeature.ESCAPE_FORWARD_SLASHES)));
-        static final LockstepMapper SETTINGS =
-                new LockstepMapper(() -> JSON.factory.get().registerModule(new StableOrder()));
+        static final LockstepMapper JSON = new LockstepMapper(Instances::create, false);
+        static final LockstepMapper SETTINGS = new LockstepMapper(() -> create(new StableOrder()), false);
+        static final LockstepMapper YAML = new LockstepMapper(Instances::create, true);
 
-        static final LockstepMapper YAML = new LockstepMapper(() -> configure(YAMLMapper.builder(YAMLFactory.builder()
-                        .stringQuotingChecker(new YamlQuotes())
-                        .build())
-                .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER)
-                .disable(YAMLGenerator.Feature.SPLIT_LINES)
-                .enable(YAMLGenerator.Feature.MINIMIZE_QUOTES)
-                .enable(YAMLGenerator.Feature.ALWAYS_QUOTE_NUMBERS_AS_STRINGS)));
-
-        private static <M extends ObjectMapper, B extends MapperBuilder<M, B>> ObjectMapper configure(B builder) {
-            return builder.addModule(new ParameterNamesModule())
+        private static ObjectMapper create(JacksonModule... more) {
+            return JsonMappers.builder()
+                    // the default one is shared, and would keep the classes of plug-ins
+                    .typeFactory(TypeFactory.createDefaultInstance().withCache(new SimpleLookupCache<>(16, 200)))
                     .addModule(new ValueModule())
+                    .addModules(more)
+                    .enable(MapperFeature.DETECT_PARAMETER_NAMES)
                     .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
                     .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
                     // List items and map values are never null.
-                    .defaultSetterInfo(JsonSetter.Value.forContentNulls(Nulls.FAIL))
+                    .changeDefaultNullHandling(_ -> JsonSetter.Value.forContentNulls(Nulls.FAIL))
                     .withCoercionConfig(
                             LogicalType.Textual,
                             coercion -> coercion.setCoercion(CoercionInputShape.Integer, CoercionAction.Fail)

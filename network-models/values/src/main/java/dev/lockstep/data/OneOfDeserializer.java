@@ -1,15 +1,14 @@
 package dev.lockstep.data;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.databind.DeserializationContext;
-import com.fasterxml.jackson.databind.JsonMappingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.deser.std.StdDeserializer;
-import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.deser.std.StdDeserializer;
 
 /**
  * Deserializes a sealed interface of records from an object with a single field named after the record: {@code crash:
@@ -17,10 +16,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class OneOfDeserializer extends StdDeserializer<Object> {
 
-    private static final long serialVersionUID = 1L;
-
-    private final transient Map<String, Class<?>> records = new LinkedHashMap<>();
-    private final transient @Nullable Class<?> nameless;
+    private final Map<String, Class<?>> records = new LinkedHashMap<>();
+    private final @Nullable Class<?> nameless;
 
     OneOfDeserializer(Class<?> family) {
         super(family);
@@ -56,7 +53,7 @@ final class OneOfDeserializer extends StdDeserializer<Object> {
     }
 
     @Override
-    public Object deserialize(JsonParser parser, DeserializationContext context) throws IOException {
+    public Object deserialize(JsonParser parser, DeserializationContext context) {
         JsonNode tree = context.readTree(parser);
         if (nameless != null && !tree.isObject()) {
             return readNameless(tree, context, nameless);
@@ -74,15 +71,15 @@ final class OneOfDeserializer extends StdDeserializer<Object> {
                 return context.readTreeAsValue(tree.get(name), named);
             }
             throw FieldException.ofUnknown(parser, name, names(handledType()));
-        } catch (IOException e) {
-            throw JsonMappingException.wrapWithPath(e, handledType(), name);
+        } catch (JacksonException e) {
+            throw JacksonException.wrapWithPath(e, handledType(), name);
         }
     }
 
-    private Object readNameless(JsonNode tree, DeserializationContext context, Class<?> nameless) throws IOException {
+    private Object readNameless(JsonNode tree, DeserializationContext context, Class<?> nameless) {
         try {
             return context.readTreeAsValue(tree, nameless);
-        } catch (JsonMappingException e) {
+        } catch (JacksonException e) {
             String rule = e.getPath().isEmpty() ? InputErrors.ruleOf(e) : null;
             if (rule == null) {
                 throw e;

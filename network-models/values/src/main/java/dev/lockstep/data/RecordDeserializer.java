@@ -1,26 +1,24 @@
 package dev.lockstep.data;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.databind.DeserializationContext;
-import com.fasterxml.jackson.databind.JavaType;
-import com.fasterxml.jackson.databind.JsonDeserializer;
-import com.fasterxml.jackson.databind.JsonMappingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.deser.std.StdDeserializer;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.lockstep.node.FileText;
 import dev.lockstep.node.RecordClass;
-import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.deser.std.StdDeserializer;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * Deserializes a record from an object. An omitted component is taken from the first of these that exists: the value
@@ -30,9 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RecordDeserializer extends StdDeserializer<Object> {
 
-    private static final long serialVersionUID = 1L;
-
-    private final transient RecordType type;
+    private final RecordType type;
 
     RecordDeserializer(JavaType type) {
         super(type);
@@ -50,25 +46,25 @@ final class RecordDeserializer extends StdDeserializer<Object> {
     }
 
     @Override
-    public Object deserialize(JsonParser parser, DeserializationContext context) throws IOException {
+    public Object deserialize(JsonParser parser, DeserializationContext context) {
         return read(context.readTree(parser), context, type.defaults());
     }
 
     @Override
-    public Object deserialize(JsonParser parser, DeserializationContext context, Object base) throws IOException {
+    public Object deserialize(JsonParser parser, DeserializationContext context, Object base) {
         return read(context.readTree(parser), context, base);
     }
 
-    Object read(JsonNode tree, DeserializationContext context, @Nullable Object base) throws IOException {
+    Object read(JsonNode tree, DeserializationContext context, @Nullable Object base) {
         JsonParser parser = context.getParser();
         if (handledType().isAnnotationPresent(Shorthand.class)) {
             return readShorthand(tree, context);
         }
-        Object preset = tree.isTextual() ? type.presets().get(tree.textValue()) : null;
+        Object preset = tree.isString() ? type.presets().get(tree.stringValue(null)) : null;
         if (preset != null) {
             return preset;
         }
-        if (tree.isTextual() && handledType().isAnnotationPresent(Abbreviated.class)) {
+        if (tree.isString() && handledType().isAnnotationPresent(Abbreviated.class)) {
             // an error must not name the component, which the input does not have
             var _ = context.readTreeAsValue(tree, type.components().get(0).getType());
             return readFields(
@@ -87,17 +83,16 @@ final class RecordDeserializer extends StdDeserializer<Object> {
             throw new FieldException(parser, FieldException.Kind.VALUE, InputErrors.allowed(handledType()));
         }
         List<String> names = type.names();
-        for (Iterator<String> fields = tree.fieldNames(); fields.hasNext(); ) {
-            String field = fields.next();
+        for (String field : tree.propertyNames()) {
             if (!names.contains(field)) {
                 FieldException unknown = FieldException.ofUnknown(parser, field, names);
-                throw JsonMappingException.wrapWithPath(unknown, handledType(), field);
+                throw JacksonException.wrapWithPath(unknown, handledType(), field);
             }
         }
         return readFields(tree, context, base);
     }
 
-    private Object readFields(JsonNode tree, DeserializationContext context, @Nullable Object base) throws IOException {
+    private Object readFields(JsonNode tree, DeserializationContext context, @Nullable Object base) {
         List<@Nullable Object> values = new ArrayList<>();
         UnsetFields unset = type.unset(base);
         for (RecordComponent component : type.components()) {
@@ -120,8 +115,7 @@ final class RecordDeserializer extends StdDeserializer<Object> {
         }
     }
 
-    private static JsonNode withoutRanges(RecordComponent component, JsonNode value, DeserializationContext context)
-            throws FieldException {
+    private static JsonNode withoutRanges(RecordComponent component, JsonNode value, DeserializationContext context) {
         try {
             return component.getGenericType() instanceof ParameterizedType generic
                     ? IdRange.expand(component.getName(), value, context.constructType(generic))
@@ -132,11 +126,11 @@ final class RecordDeserializer extends StdDeserializer<Object> {
     }
 
     private boolean isAutomatic(String field, JsonNode value) {
-        return UnsetFields.AUTO.equalsIgnoreCase(value.textValue())
+        return UnsetFields.AUTO.equalsIgnoreCase(value.stringValue(null))
                 && UnsetFields.automaticIn(handledType()).contains(field);
     }
 
-    private Object readShorthand(JsonNode tree, DeserializationContext context) throws IOException {
+    private Object readShorthand(JsonNode tree, DeserializationContext context) {
         RecordComponent only = type.components().get(0);
         JsonNode given = tree.isNull() ? EmptyValues.tree(only.getType()) : tree;
         if (given == null) {
@@ -162,8 +156,7 @@ final class RecordDeserializer extends StdDeserializer<Object> {
     }
 
     private @Nullable Object component(
-            RecordComponent component, @Nullable JsonNode node, DeserializationContext context, @Nullable Object base)
-            throws IOException {
+            RecordComponent component, @Nullable JsonNode node, DeserializationContext context, @Nullable Object base) {
         String name = LockstepMapper.fieldName(component);
         Object before = base == null ? null : RecordClass.value(base, component);
         if (node == null && (base != null || RecordType.isNullable(component))) {
@@ -183,20 +176,20 @@ final class RecordDeserializer extends StdDeserializer<Object> {
             if (node.isNull()) {
                 return nullFor(component, context, before);
             }
-            if (component.isAnnotationPresent(Share.class) && node.isTextual()) {
-                return share(node.textValue(), context);
+            if (component.isAnnotationPresent(Share.class) && node.isString()) {
+                return share(node.stringValue(null), context);
             }
             if (component.isAnnotationPresent(ListAsText.class) && node.isArray()) {
-                return context.readTreeAsValue(TextNode.valueOf(node.toString()), component.getType());
+                return context.readTreeAsValue(StringNode.valueOf(node.toString()), component.getType());
             }
-            if (component.isAnnotationPresent(FileText.class) && node.isTextual()) {
-                return fileText(name, node.textValue(), context);
+            if (component.isAnnotationPresent(FileText.class) && node.isString()) {
+                return fileText(name, node.stringValue(null), context);
             }
             JavaType componentType = context.constructType(
                     context.getAttribute(component.getType()) instanceof Class<?> subtype
                             ? subtype
                             : component.getGenericType());
-            JsonDeserializer<?> reader = context.findRootValueDeserializer(componentType);
+            ValueDeserializer<?> reader = context.findRootValueDeserializer(componentType);
             if (before != null && reader instanceof RecordDeserializer records) {
                 return records.read(node, context, before);
             }
@@ -205,8 +198,8 @@ final class RecordDeserializer extends StdDeserializer<Object> {
             }
             return context.readTreeAsValue(
                     component.isAnnotationPresent(Unquoted.class) ? quoted(node) : node, componentType);
-        } catch (IOException e) {
-            throw JsonMappingException.wrapWithPath(mentioningAuto(e, name, context), handledType(), name);
+        } catch (JacksonException e) {
+            throw JacksonException.wrapWithPath(mentioningAuto(e, name, context), handledType(), name);
         }
     }
 
@@ -221,14 +214,13 @@ final class RecordDeserializer extends StdDeserializer<Object> {
                         .noneMatch(field -> RecordType.isNullable(field) || field.isAnnotationPresent(Default.class));
     }
 
-    private static Object readChanges(JsonNode value, DeserializationContext context, Object before)
-            throws IOException {
+    private static Object readChanges(JsonNode value, DeserializationContext context, Object before) {
         String kind = OneOfDeserializer.nameOf(before.getClass());
         try {
             return new RecordDeserializer(context.constructType(before.getClass()))
                     .read(value.get(kind), context, before);
-        } catch (IOException e) {
-            throw JsonMappingException.wrapWithPath(e, before.getClass(), kind);
+        } catch (JacksonException e) {
+            throw JacksonException.wrapWithPath(e, before.getClass(), kind);
         }
     }
 
@@ -246,11 +238,11 @@ final class RecordDeserializer extends StdDeserializer<Object> {
     }
 
     private static JsonNode quotedItem(JsonNode item) {
-        return item.isIntegralNumber() || item.isBoolean() ? TextNode.valueOf(item.asText()) : item;
+        return item.isIntegralNumber() || item.isBoolean() ? StringNode.valueOf(JsonNodes.text(item)) : item;
     }
 
-    private IOException mentioningAuto(IOException error, String field, DeserializationContext context) {
-        String rule = error instanceof JsonMappingException mapping ? InputErrors.ruleOf(mapping) : null;
+    private JacksonException mentioningAuto(JacksonException error, String field, DeserializationContext context) {
+        String rule = InputErrors.ruleOf(error);
         return rule != null && UnsetFields.automaticIn(handledType()).contains(field)
                 ? new FieldException(context.getParser(), FieldException.Kind.VALUE, rule + ", or " + UnsetFields.AUTO)
                 : error;
@@ -261,7 +253,7 @@ final class RecordDeserializer extends StdDeserializer<Object> {
      * or the default.
      */
     private static @Nullable Object nullFor(
-            RecordComponent component, DeserializationContext context, @Nullable Object before) throws IOException {
+            RecordComponent component, DeserializationContext context, @Nullable Object before) {
         if (RecordType.isNullable(component)) {
             return null;
         }
@@ -279,8 +271,7 @@ final class RecordDeserializer extends StdDeserializer<Object> {
                 context.getParser(), FieldException.Kind.VALUE, InputErrors.allowed(component.getType()));
     }
 
-    private static String fileText(String field, String linesOrPath, DeserializationContext context)
-            throws FieldException {
+    private static String fileText(String field, String linesOrPath, DeserializationContext context) {
         try {
             return TextFiles.linesOrFile(field, linesOrPath, field).text();
         } catch (InvalidInputException e) {
@@ -288,7 +279,7 @@ final class RecordDeserializer extends StdDeserializer<Object> {
         }
     }
 
-    private static double share(String text, DeserializationContext context) throws FieldException {
+    private static double share(String text, DeserializationContext context) {
         try {
             return ShareText.parse("share", text);
         } catch (IllegalArgumentException e) {

@@ -1,13 +1,12 @@
 package dev.lockstep.data;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.io.SerializedString;
-import com.fasterxml.jackson.databind.SerializerProvider;
-import com.fasterxml.jackson.databind.ser.std.StdSerializer;
 import dev.lockstep.node.RecordClass;
-import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.util.Set;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.io.SerializedString;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.ser.std.StdSerializer;
 
 /**
  * Serializes a record as an object of its non-null components, or as its only component if it is a {@link Shorthand}. A
@@ -15,15 +14,13 @@ import java.util.Set;
  */
 final class RecordSerializer extends StdSerializer<Object> {
 
-    private static final long serialVersionUID = 1L;
-
-    private final transient RecordType type;
+    private final RecordType type;
     private final SerializedString[] names;
     private final boolean isShorthand;
     private final boolean isNamed;
 
     RecordSerializer(Class<?> type) {
-        super(type, false);
+        super(type);
         this.type = RecordType.of(type);
         this.names = this.type.names().stream().map(SerializedString::new).toArray(SerializedString[]::new);
         this.isShorthand = type.isAnnotationPresent(Shorthand.class);
@@ -31,14 +28,14 @@ final class RecordSerializer extends StdSerializer<Object> {
     }
 
     @Override
-    public void serialize(Object value, JsonGenerator generator, SerializerProvider provider) throws IOException {
+    public void serialize(Object value, JsonGenerator generator, SerializationContext provider) {
         if (isNamed) {
             generator.writeStartObject();
-            generator.writeFieldName(OneOfDeserializer.nameOf(handledType()));
+            generator.writeName(OneOfDeserializer.nameOf(handledType()));
         }
         if (isShorthand) {
-            provider.defaultSerializeValue(
-                    RecordClass.value(value, type.components().get(0)), generator);
+            provider.writeValue(
+                    generator, RecordClass.value(value, type.components().get(0)));
         } else {
             writeComponents(value, generator, provider);
         }
@@ -47,8 +44,7 @@ final class RecordSerializer extends StdSerializer<Object> {
         }
     }
 
-    private void writeComponents(Object value, JsonGenerator generator, SerializerProvider provider)
-            throws IOException {
+    private void writeComponents(Object value, JsonGenerator generator, SerializationContext provider) {
         Object defaults = type.defaults();
         Set<String> automatic = type.unset(value).automaticNames();
         generator.writeStartObject();
@@ -56,27 +52,26 @@ final class RecordSerializer extends StdSerializer<Object> {
             RecordComponent component = type.components().get(index);
             Object part = RecordClass.value(value, component);
             if (automatic.contains(component.getName())) {
-                generator.writeStringField(component.getName(), UnsetFields.AUTO);
+                generator.writeStringProperty(component.getName(), UnsetFields.AUTO);
             } else if (part != null) {
-                generator.writeFieldName(names[index]);
+                generator.writeName(names[index]);
                 writeValue(part, generator, provider);
             } else if (defaults != null && RecordClass.value(defaults, component) != null) {
                 // If omitted, the field would be read back as its default.
-                generator.writeNullField(component.getName());
+                generator.writeNullProperty(component.getName());
             }
         }
         generator.writeEndObject();
     }
 
     /** Writes numbers without looking up their serializers: a result has several for each node. */
-    private static void writeValue(Object value, JsonGenerator generator, SerializerProvider provider)
-            throws IOException {
+    private static void writeValue(Object value, JsonGenerator generator, SerializationContext provider) {
         if (value instanceof Double number) {
             generator.writeNumber(number.doubleValue());
         } else if (value instanceof Integer number) {
             generator.writeNumber(number.intValue());
         } else {
-            provider.defaultSerializeValue(value, generator);
+            provider.writeValue(generator, value);
         }
     }
 }

@@ -1,9 +1,5 @@
 package dev.lockstep.data;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.lockstep.node.AutomaticFields;
 import dev.lockstep.node.RecordClass;
 import dev.lockstep.node.Switch;
@@ -17,11 +13,17 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.StringNode;
 
 /** A record class as a part of a document: its fields, defaults and presets. */
 final class RecordType {
 
-    private static final ObjectMapper PLAIN = new ObjectMapper();
+    private static final ObjectMapper PLAIN =
+            JsonMapper.builderWithJackson2Defaults().build();
 
     private static final ClassValue<RecordType> TYPES = new ClassValue<>() {
         @Override
@@ -62,8 +64,8 @@ final class RecordType {
     static JsonNode defaultTree(Default fallback) {
         try {
             return PLAIN.readTree(fallback.value());
-        } catch (JsonProcessingException e) {
-            return TextNode.valueOf(fallback.value());
+        } catch (JacksonException e) {
+            return StringNode.valueOf(fallback.value());
         }
     }
 

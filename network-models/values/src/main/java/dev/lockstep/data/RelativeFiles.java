@@ -1,12 +1,12 @@
 package dev.lockstep.data;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.node.Internal;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Resolves the data files that a document refers to, first in the working directory and then next to the document. This
@@ -60,8 +60,8 @@ public final class RelativeFiles {
         if (tree instanceof ObjectNode object) {
             String key = fileFieldOf(name);
             JsonNode file = object.path(key);
-            if (!key.isEmpty() && file.isTextual() && !TextFiles.isLines(file.textValue())) {
-                String found = find(path + "." + key, file.textValue());
+            if (!key.isEmpty() && file.isString() && !TextFiles.isLines(file.stringValue(null))) {
+                String found = find(path + "." + key, file.stringValue(null));
                 object.put(key, isEmbedding ? TextFiles.read(key, found) : found);
             }
             for (Map.Entry<String, JsonNode> field : object.properties()) {

@@ -1,14 +1,13 @@
 package dev.lockstep.data;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.databind.DeserializationContext;
-import com.fasterxml.jackson.databind.deser.std.StdScalarDeserializer;
-import com.fasterxml.jackson.databind.module.SimpleModule;
-import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.deser.std.StdScalarDeserializer;
+import tools.jackson.databind.module.SimpleModule;
 
 /**
  * Deserializes numbers, booleans and enums according to the target type, whether or not they are quoted. Templating
@@ -32,8 +31,6 @@ final class ScalarDeserializers {
     /** The base class, which provides uniform error messages. */
     private abstract static class Scalar<T> extends StdScalarDeserializer<T> {
 
-        private static final long serialVersionUID = 1L;
-
         Scalar(Class<?> type) {
             super(type);
         }
@@ -45,21 +42,21 @@ final class ScalarDeserializers {
         }
 
         /** Returns the current token as a number, or null if it is not one. */
-        static @Nullable BigDecimal number(JsonParser parser) throws IOException {
+        static @Nullable BigDecimal number(JsonParser parser) {
             JsonToken token = parser.currentToken();
             if (token == JsonToken.VALUE_STRING) {
-                return NumberText.read(parser.getText());
+                return NumberText.read(parser.getString());
             }
             return token != null && token.isNumeric() ? parser.getDecimalValue() : null;
         }
 
-        FieldException invalid(JsonParser parser) throws IOException {
-            String hint = parser.hasToken(JsonToken.VALUE_STRING) ? NumberText.hint(parser.getText()) : "";
+        FieldException invalid(JsonParser parser) {
+            String hint = parser.hasToken(JsonToken.VALUE_STRING) ? NumberText.hint(parser.getString()) : "";
             return new FieldException(parser, FieldException.Kind.VALUE, InputErrors.allowed(handledType()) + hint);
         }
 
         @Override
-        public @Nullable T getNullValue(DeserializationContext context) throws FieldException {
+        public @Nullable T getNullValue(DeserializationContext context) {
             throw new FieldException(
                     context.getParser(), FieldException.Kind.VALUE, InputErrors.allowed(handledType()));
         }
@@ -67,18 +64,16 @@ final class ScalarDeserializers {
 
     private static final class Doubles extends Scalar<Double> {
 
-        private static final long serialVersionUID = 1L;
-
         Doubles(Class<?> type) {
             super(type);
         }
 
         @Override
-        public Double deserialize(JsonParser parser, DeserializationContext context) throws IOException {
+        public Double deserialize(JsonParser parser, DeserializationContext context) {
             if (parser.hasToken(JsonToken.VALUE_NUMBER_FLOAT) || parser.hasToken(JsonToken.VALUE_NUMBER_INT)) {
                 return parser.getDoubleValue();
             }
-            if (parser.hasToken(JsonToken.VALUE_STRING) && ShareText.isPercentage(parser.getText())) {
+            if (parser.hasToken(JsonToken.VALUE_STRING) && ShareText.isPercentage(parser.getString())) {
                 throw percentage(parser);
             }
             BigDecimal number = number(parser);
@@ -89,8 +84,8 @@ final class ScalarDeserializers {
         }
 
         /** Rejects a percentage in a field that is not a fraction, and suggests both possible readings. */
-        private FieldException percentage(JsonParser parser) throws IOException {
-            String percentage = NumberText.strip(parser.getText());
+        private FieldException percentage(JsonParser parser) {
+            String percentage = NumberText.strip(parser.getString());
             BigDecimal percent = NumberText.read(percentage.substring(0, percentage.length() - 1));
             return percent == null
                     ? invalid(parser)
@@ -105,33 +100,29 @@ final class ScalarDeserializers {
 
     private static final class Ints extends Scalar<Integer> {
 
-        private static final long serialVersionUID = 1L;
-
         Ints(Class<?> type) {
             super(type);
         }
 
         @Override
-        public Integer deserialize(JsonParser parser, DeserializationContext context) throws IOException {
+        public Integer deserialize(JsonParser parser, DeserializationContext context) {
             return Math.toIntExact(readInteger(parser, this, Integer.MAX_VALUE));
         }
     }
 
     private static final class Longs extends Scalar<Long> {
 
-        private static final long serialVersionUID = 1L;
-
         Longs(Class<?> type) {
             super(type);
         }
 
         @Override
-        public Long deserialize(JsonParser parser, DeserializationContext context) throws IOException {
+        public Long deserialize(JsonParser parser, DeserializationContext context) {
             return readInteger(parser, this, Long.MAX_VALUE);
         }
     }
 
-    private static long readInteger(JsonParser parser, Scalar<?> reader, long max) throws IOException {
+    private static long readInteger(JsonParser parser, Scalar<?> reader, long max) {
         if (parser.hasToken(JsonToken.VALUE_NUMBER_INT) && parser.getNumberType() == JsonParser.NumberType.INT) {
             return parser.getIntValue();
         }
@@ -153,18 +144,16 @@ final class ScalarDeserializers {
 
     private static final class Booleans extends Scalar<Boolean> {
 
-        private static final long serialVersionUID = 1L;
-
         Booleans(Class<?> type) {
             super(type);
         }
 
         @Override
-        public Boolean deserialize(JsonParser parser, DeserializationContext context) throws IOException {
+        public Boolean deserialize(JsonParser parser, DeserializationContext context) {
             if (parser.currentToken() != null && parser.currentToken().isBoolean()) {
                 return parser.getBooleanValue();
             }
-            String text = parser.hasToken(JsonToken.VALUE_STRING) ? NumberText.strip(parser.getText()) : "";
+            String text = parser.hasToken(JsonToken.VALUE_STRING) ? NumberText.strip(parser.getString()) : "";
             // YAML 1.1 treats yes and on as booleans, and they are unambiguous here.
             return switch (text.toLowerCase(Locale.ROOT)) {
                 case "true", "yes", "on" -> true;
@@ -177,15 +166,13 @@ final class ScalarDeserializers {
     /** Deserializes an enum constant by name or alias, ignoring case, dashes, spaces and underscores. */
     static final class Enums extends Scalar<Enum<?>> {
 
-        private static final long serialVersionUID = 1L;
-
         Enums(Class<?> type) {
             super(type);
         }
 
         @Override
-        public Enum<?> deserialize(JsonParser parser, DeserializationContext context) throws IOException {
-            String text = parser.hasToken(JsonToken.VALUE_STRING) ? parser.getText() : "";
+        public Enum<?> deserialize(JsonParser parser, DeserializationContext context) {
+            String text = parser.hasToken(JsonToken.VALUE_STRING) ? parser.getString() : "";
             for (Object constant : handledType().getEnumConstants()) {
                 if (Suggestions.isSameName(((Enum<?>) constant).name(), text)) {
                     return (Enum<?>) constant;

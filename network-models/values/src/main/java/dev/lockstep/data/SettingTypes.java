@@ -1,14 +1,14 @@
 package dev.lockstep.data;
 
-import com.fasterxml.jackson.databind.JavaType;
-import com.fasterxml.jackson.databind.exc.InvalidDefinitionException;
-import com.fasterxml.jackson.databind.exc.MismatchedInputException;
-import com.fasterxml.jackson.databind.type.TypeFactory;
-import com.fasterxml.jackson.databind.util.ClassUtil;
 import java.lang.reflect.RecordComponent;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.exc.InvalidDefinitionException;
+import tools.jackson.databind.exc.MismatchedInputException;
+import tools.jackson.databind.type.TypeFactory;
+import tools.jackson.databind.util.ClassUtil;
 
 /**
  * Explains why a user's record of settings cannot be written or read. Jackson handles some types in addition to the supported ones, so
@@ -40,7 +40,7 @@ final class SettingTypes {
     /** Returns whether reading failed for a type, as opposed to a wrong name or value in the input. */
     static boolean isCause(InvalidInputException failure) {
         if (failure.getCause() instanceof MismatchedInputException mismatch && mismatch.getTargetType() != null) {
-            return !isSupported(TypeFactory.defaultInstance().constructType(mismatch.getTargetType()));
+            return !isSupported(TypeFactory.createDefaultInstance().constructType(mismatch.getTargetType()));
         }
         return failure.getCause() instanceof InvalidDefinitionException;
     }
@@ -51,7 +51,7 @@ final class SettingTypes {
         }
         visited.add(record);
         for (RecordComponent component : RecordType.of(record).components()) {
-            JavaType type = TypeFactory.defaultInstance().constructType(component.getGenericType());
+            JavaType type = TypeFactory.createDefaultInstance().constructType(component.getGenericType());
             String field = path + "." + component.getName();
             if (!supportsAllParts(type, field)) {
                 String name = component.getGenericType().getTypeName().replaceAll("\\w+[.$]", "");

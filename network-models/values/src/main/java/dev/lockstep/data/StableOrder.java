@@ -1,21 +1,6 @@
 package dev.lockstep.data;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.databind.BeanDescription;
-import com.fasterxml.jackson.databind.DeserializationConfig;
-import com.fasterxml.jackson.databind.JavaType;
-import com.fasterxml.jackson.databind.JsonDeserializer;
-import com.fasterxml.jackson.databind.JsonSerializer;
-import com.fasterxml.jackson.databind.SerializerProvider;
-import com.fasterxml.jackson.databind.deser.Deserializers;
-import com.fasterxml.jackson.databind.deser.std.StdDelegatingDeserializer;
-import com.fasterxml.jackson.databind.jsontype.TypeDeserializer;
-import com.fasterxml.jackson.databind.module.SimpleModule;
-import com.fasterxml.jackson.databind.type.CollectionType;
-import com.fasterxml.jackson.databind.type.TypeFactory;
-import com.fasterxml.jackson.databind.util.Converter;
 import dev.lockstep.node.RecordClass;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -28,6 +13,20 @@ import java.util.Map;
 import java.util.Set;
 import java.util.Spliterator;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.databind.BeanDescription;
+import tools.jackson.databind.DeserializationConfig;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.deser.Deserializers;
+import tools.jackson.databind.deser.std.StdConvertingDeserializer;
+import tools.jackson.databind.jsontype.TypeDeserializer;
+import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.type.CollectionType;
+import tools.jackson.databind.type.TypeFactory;
+import tools.jackson.databind.util.StdConverter;
 
 /**
  * Gives the sets and maps in a user's settings the same order in every JVM, at any depth. The order of {@code Set.of}, or of a hash
@@ -93,25 +92,25 @@ final class StableOrder extends SimpleModule {
         return value instanceof Enum<?> constant ? constant.getDeclaringClass() : value.getClass();
     }
 
-    private static final class SetSerializer extends JsonSerializer<Object> {
+    private static final class SetSerializer extends ValueSerializer<Object> {
 
         @Override
-        public void serialize(Object value, JsonGenerator generator, SerializerProvider provider) throws IOException {
+        public void serialize(Object value, JsonGenerator generator, SerializationContext provider) {
             Set<?> set = (Set<?>) value;
             boolean keepsOrder = provider.getAttribute(SORTS_ALL_SETS) == null && hasStableOrder(set);
-            provider.defaultSerializeValue(keepsOrder ? new ArrayList<>(set) : sorted(set), generator);
+            provider.writeValue(generator, keepsOrder ? new ArrayList<>(set) : sorted(set));
         }
     }
 
-    private static final class MapSerializer extends JsonSerializer<Object> {
+    private static final class MapSerializer extends ValueSerializer<Object> {
 
         @Override
-        public void serialize(Object value, JsonGenerator generator, SerializerProvider provider) throws IOException {
+        public void serialize(Object value, JsonGenerator generator, SerializationContext provider) {
             Map<?, ?> map = (Map<?, ?>) value;
             generator.writeStartObject();
             for (Object key : hasStableOrder(map.keySet()) ? map.keySet() : sorted(map.keySet())) {
                 provider.findKeySerializer(key.getClass(), null).serialize(key, generator, provider);
-                provider.defaultSerializeValue(map.get(key), generator);
+                provider.writeValue(generator, map.get(key));
             }
             generator.writeEndObject();
         }
@@ -120,19 +119,30 @@ final class StableOrder extends SimpleModule {
     private static final class SetDeserializers extends Deserializers.Base {
 
         @Override
-        public @Nullable JsonDeserializer<?> findCollectionDeserializer(
+        public boolean hasDeserializerFor(DeserializationConfig config, Class<?> type) {
+            return type == Set.class || type == HashSet.class;
+        }
+
+        @Override
+        public @Nullable ValueDeserializer<?> findCollectionDeserializer(
                 CollectionType type,
                 DeserializationConfig config,
-                BeanDescription description,
+                BeanDescription.Supplier description,
                 TypeDeserializer elementTypes,
-                JsonDeserializer<?> elements) {
-            return type.hasRawClass(Set.class) || type.hasRawClass(HashSet.class)
-                    ? new StdDelegatingDeserializer<>(new ListToSet(type))
+                ValueDeserializer<?> elements) {
+            return hasDeserializerFor(config, type.getRawClass())
+                    ? new StdConvertingDeserializer<>(new ListToSet(type))
                     : null;
         }
     }
 
-    private record ListToSet(CollectionType type) implements Converter<List<Object>, Set<Object>> {
+    private static final class ListToSet extends StdConverter<List<Object>, Set<Object>> {
+
+        private final CollectionType type;
+
+        ListToSet(CollectionType type) {
+            this.type = type;
+        }
 
         /**
          * Fills a set of the default capacity, as Jackson's own deserializer does. A presized hash table could iterate in

@@ -1,10 +1,10 @@
 package dev.lockstep.data;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.lockstep.node.Internal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import tools.jackson.core.JacksonException;
 
 /**
  * Limits on input size. They are far above any legitimate input, and far below the sizes that would exhaust CPU or
@@ -56,12 +56,15 @@ public final class TextLimits {
     }
 
     /** Returns the first line of a Jackson error, without its reference to the Java method that defines a limit. */
-    public static String reason(JsonProcessingException e) {
+    public static String reason(JacksonException e) {
         return e.getOriginalMessage()
                 .lines()
                 .findFirst()
                 .orElse("")
-                .replaceFirst(", from `StreamReadConstraints[^`]*`", "");
+                .replaceFirst(", from `StreamReadConstraints[^`]*`", "")
+                .replaceFirst("^Duplicate Object property \"(.*)\"$", "Duplicate field '$1'")
+                .replace("property name", "field name")
+                .replaceFirst(" \\(for \\w+ starting at \\[Source: .*", "");
     }
 
     static void requireShort(String text) {

@@ -1,8 +1,5 @@
 package dev.lockstep.data;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.node.Internal;
 import java.io.File;
 import java.lang.reflect.Constructor;
@@ -16,6 +13,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Loads and instantiates the classes that a scenario names in a field {@code type}, next to their {@code settings}. */
 @Internal
@@ -148,7 +148,8 @@ public final class UserClasses {
 
     /** Returns the components in the tree of a record. The field {@code type} names it, so the name in a sealed interface is dropped. */
     public static ObjectNode components(Class<?> record, JsonNode tree) {
-        return (ObjectNode) (ValueModule.isNamed(record) ? tree.elements().next() : tree);
+        return (ObjectNode)
+                (ValueModule.isNamed(record) ? tree.values().iterator().next() : tree);
     }
 
     /**

@@ -1,21 +1,26 @@
 package dev.lockstep.data;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
-import com.fasterxml.jackson.databind.BeanDescription;
-import com.fasterxml.jackson.databind.DeserializationConfig;
-import com.fasterxml.jackson.databind.JavaType;
-import com.fasterxml.jackson.databind.JsonDeserializer;
-import com.fasterxml.jackson.databind.JsonSerializer;
-import com.fasterxml.jackson.databind.SerializationConfig;
-import com.fasterxml.jackson.databind.deser.Deserializers;
-import com.fasterxml.jackson.databind.module.SimpleModule;
-import com.fasterxml.jackson.databind.ser.Serializers;
+import com.fasterxml.jackson.annotation.JsonFormat;
 import dev.lockstep.node.ExtraValue;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonParser;
+import tools.jackson.databind.BeanDescription;
+import tools.jackson.databind.DeserializationConfig;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.SerializationConfig;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.deser.Deserializers;
+import tools.jackson.databind.exc.InvalidDefinitionException;
+import tools.jackson.databind.jsontype.TypeDeserializer;
+import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.ser.Serializers;
+import tools.jackson.databind.type.ReferenceType;
 
 /**
  * The Jackson module that implements the three mapping rules of this package. A record with a {@link JsonCreator}
@@ -38,6 +43,18 @@ final class ValueModule extends SimpleModule {
         super.setupModule(context);
         context.addDeserializers(new ValueDeserializers());
         context.addSerializers(new ValueSerializers());
+        context.addKeyDeserializers((type, _, _) -> {
+            rejectTimeAndOptional(type);
+            return null;
+        });
+    }
+
+    /** Jackson would read these in forms of its own, which a scenario does not have. A duration as a value has its own reader. */
+    private static void rejectTimeAndOptional(JavaType type) {
+        String name = type.getRawClass().getName();
+        if (!type.isEnumType() && (name.startsWith("java.time.") || name.startsWith("java.util.Optional"))) {
+            throw InvalidDefinitionException.from((JsonParser) null, "the type " + name + " is not supported", type);
+        }
     }
 
     static boolean isPlainRecord(Class<?> type) {
@@ -105,27 +122,49 @@ final class ValueModule extends SimpleModule {
     private static final class ValueDeserializers extends Deserializers.Base {
 
         @Override
-        public JsonDeserializer<?> findEnumDeserializer(
-                Class<?> type, DeserializationConfig config, BeanDescription description) {
-            return new ScalarDeserializers.Enums(type);
+        public boolean hasDeserializerFor(DeserializationConfig config, Class<?> type) {
+            return type.isEnum() || isOneOf(type) || isPlainRecord(type);
         }
 
         @Override
-        public @Nullable JsonDeserializer<?> findBeanDeserializer(
-                JavaType type, DeserializationConfig config, BeanDescription description) {
+        public ValueDeserializer<?> findEnumDeserializer(
+                JavaType type, DeserializationConfig config, BeanDescription.Supplier description) {
+            return new ScalarDeserializers.Enums(type.getRawClass());
+        }
+
+        @Override
+        public @Nullable ValueDeserializer<?> findBeanDeserializer(
+                JavaType type, DeserializationConfig config, BeanDescription.Supplier description) {
             Class<?> raw = type.getRawClass();
+            if (raw != Duration.class) {
+                rejectTimeAndOptional(type);
+            }
             if (isOneOf(raw)) {
                 return new OneOfDeserializer(raw);
             }
             return isPlainRecord(raw) ? new RecordDeserializer(type) : null;
+        }
+
+        @Override
+        public @Nullable ValueDeserializer<?> findReferenceDeserializer(
+                ReferenceType type,
+                DeserializationConfig config,
+                BeanDescription.Supplier description,
+                TypeDeserializer contentTypes,
+                ValueDeserializer<?> content) {
+            rejectTimeAndOptional(type);
+            return null;
         }
     }
 
     private static final class ValueSerializers extends Serializers.Base {
 
         @Override
-        public @Nullable JsonSerializer<?> findSerializer(
-                SerializationConfig config, JavaType type, BeanDescription description) {
+        public @Nullable ValueSerializer<?> findSerializer(
+                SerializationConfig config,
+                JavaType type,
+                BeanDescription.Supplier description,
+                JsonFormat.Value format) {
             Class<?> raw = type.getRawClass();
             return isPlainRecord(raw) ? new RecordSerializer(raw) : null;
         }

@@ -1,14 +1,14 @@
 package dev.lockstep.data;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.BooleanNode;
-import com.fasterxml.jackson.databind.node.DoubleNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.NullNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import java.math.BigInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.BooleanNode;
+import tools.jackson.databind.node.DoubleNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.NullNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * Resolves plain scalars according to the YAML 1.2 core schema, in which {@code no} is a string and {@code ~} is null.
@@ -30,7 +30,7 @@ final class YamlScalars {
             case "false", "False", "FALSE" -> BooleanNode.FALSE;
             default -> {
                 Matcher number = NUMBER.matcher(text);
-                yield number.matches() ? number(text, number.group(1).isEmpty()) : TextNode.valueOf(text);
+                yield number.matches() ? number(text, number.group(1).isEmpty()) : StringNode.valueOf(text);
             }
         };
     }
@@ -38,7 +38,7 @@ final class YamlScalars {
     private static JsonNode number(String text, boolean isInteger) {
         if (!isInteger) {
             double value = Double.parseDouble(text);
-            return Double.isInfinite(value) ? TextNode.valueOf(text) : DoubleNode.valueOf(value);
+            return Double.isInfinite(value) ? StringNode.valueOf(text) : DoubleNode.valueOf(value);
         }
         if (text.length() > DIGITS_OF_LONG) {
             BigInteger value = new BigInteger(text);

@@ -1,13 +1,7 @@
 package dev.lockstep.data;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.LoaderOptions;
@@ -21,6 +15,12 @@ import org.yaml.snakeyaml.events.ScalarEvent;
 import org.yaml.snakeyaml.events.SequenceStartEvent;
 import org.yaml.snakeyaml.parser.ParserImpl;
 import org.yaml.snakeyaml.reader.StreamReader;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * Parses YAML into a tree, expanding anchors, aliases and merge keys, and resolving plain scalars with
@@ -142,7 +142,7 @@ final class YamlTree {
     /** Applies the limits on depth and length to the expanded document, which a chain of aliases can make far larger. */
     private void measureCopy(AliasEvent alias, JsonNode tree, int depth) {
         requireShallow(alias, depth);
-        repeatedCharacters += tree.isTextual() ? tree.textValue().length() : 0;
+        repeatedCharacters += tree.isString() ? tree.stringValue(null).length() : 0;
         if (repeatedCharacters > TextLimits.MAX_CHARACTERS) {
             throw invalid(
                     alias,
@@ -163,10 +163,10 @@ final class YamlTree {
         if (tag == null || tag.equals("!")) {
             return scalar.isPlain() && tag == null
                     ? YamlScalars.plain(scalar.getValue())
-                    : TextNode.valueOf(scalar.getValue());
+                    : StringNode.valueOf(scalar.getValue());
         }
         return switch (tag) {
-            case "tag:yaml.org,2002:str" -> TextNode.valueOf(scalar.getValue());
+            case "tag:yaml.org,2002:str" -> StringNode.valueOf(scalar.getValue());
             case "tag:yaml.org,2002:int",
                     "tag:yaml.org,2002:float",
                     "tag:yaml.org,2002:bool",
@@ -219,10 +219,8 @@ final class YamlTree {
 
     /** Merges the fields of an object, or of a list of objects. Earlier fields take precedence. */
     private static void merge(ScalarEvent key, JsonNode from, ObjectNode merged) {
-        Iterator<JsonNode> sources =
-                from.isArray() ? from.elements() : java.util.List.of(from).iterator();
-        while (sources.hasNext()) {
-            if (!(sources.next() instanceof ObjectNode source)) {
+        for (JsonNode item : from.isArray() ? from.values() : List.of(from)) {
+            if (!(item instanceof ObjectNode source)) {
                 throw invalid(key, "<< must be followed by an object, such as *name, or by a list of them");
             }
             source.properties().forEach(field -> merged.putIfAbsent(field.getKey(), field.getValue()));

@@ -3,7 +3,6 @@ package dev.lockstep.data;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +21,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 class ClassPathEntriesTest {
     @TempDir
@@ -48,7 +48,7 @@ class ClassPathEntriesTest {
         JsonNode located = ClassPathEntries.locate(tree, directory.resolve("scenario.yaml"));
 
         assertThat(located.at("/jars"))
-                .map(JsonNode::textValue)
+                .map(JsonNode::stringValue)
                 .containsExactly(jar.toString(), jar.toString().replace("a.jar", "*.jar"), "g:a:1", "none.jar");
     }
 
@@ -60,7 +60,7 @@ class ClassPathEntriesTest {
 
         JsonNode located = ClassPathEntries.locate(tree, directory.resolve("scenario.yaml"));
 
-        assertThat(located.at("/jars/0").textValue())
+        assertThat(located.at("/jars/0").stringValue(null))
                 .isEqualTo(directory.resolve("releases/${version}/a.jar").toString());
         assertThat(ClassPathEntries.absolute("jars", unknown)).isEqualTo(unknown);
     }

@@ -3,12 +3,12 @@ package dev.lockstep.data;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 class RelativeFilesTest {
 
@@ -23,9 +23,9 @@ class RelativeFilesTest {
                 .readTree("workload: {phases: [{trace: {csv: t.csv}}, {trace: {csv: \"at_s\\n0\"}}]}\n"
                         + "other: {csv: t.csv}");
         RelativeFiles.resolve(tree, document);
-        assertThat(tree.at("/workload/phases/0/trace/csv").textValue()).isEqualTo(table.toString());
-        assertThat(tree.at("/workload/phases/1/trace/csv").textValue()).isEqualTo("at_s\n0");
-        assertThat(tree.at("/other/csv").textValue()).isEqualTo("t.csv");
+        assertThat(tree.at("/workload/phases/0/trace/csv").stringValue(null)).isEqualTo(table.toString());
+        assertThat(tree.at("/workload/phases/1/trace/csv").stringValue(null)).isEqualTo("at_s\n0");
+        assertThat(tree.at("/other/csv").stringValue(null)).isEqualTo("t.csv");
     }
 
     @Test

@@ -93,7 +93,7 @@ final class YamlTreeTest {
                 .hasMessage("the input has 100000001 characters, but must have at most 100000000");
         // the parser's own limit would be three million; it takes quadratic time in the length of one word
         String letters = ("x".repeat(99) + " ").repeat(40_000) + "x";
-        assertThat(LockstepMapper.yaml().readTree("a: " + letters).path("a").textValue())
+        assertThat(LockstepMapper.yaml().readTree("a: " + letters).path("a").stringValue(null))
                 .isEqualTo(letters);
     }
 }

@@ -1,7 +1,7 @@
 package dev.lockstep.cli.failure;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.DurationText;
+import dev.lockstep.data.JsonNodes;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.doctor.DeterminismCheck;
 import dev.lockstep.doctor.EventDetails;
@@ -24,6 +24,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** Prints the findings of {@code lockstep doctor}. */
 final class DoctorReport {
@@ -76,10 +77,10 @@ final class DoctorReport {
                 Locale.ROOT,
                 "The runs are identical: %,d events, fingerprint %s.",
                 finding.events(),
-                result.path("fingerprint").asText()));
+                JsonNodes.text(result.path("fingerprint"))));
         for (JsonNode violation : result.path("violations")) {
-            out.println("In all of them " + violation.path("invariant").asText() + " is violated: "
-                    + violation.path("detail").asText());
+            out.println("In all of them " + JsonNodes.text(violation.path("invariant")) + " is violated: "
+                    + JsonNodes.text(violation.path("detail")));
         }
     }
 
@@ -143,7 +144,7 @@ final class DoctorReport {
                 String.format(Locale.ROOT, "All %,d events are identical, but the results differ:", finding.events()));
         JsonNode first = LockstepMapper.json().readTree(ending);
         JsonNode second = LockstepMapper.json().readTree(otherEnding);
-        for (Iterator<String> names = first.fieldNames(); names.hasNext(); ) {
+        for (Iterator<String> names = first.propertyNames().iterator(); names.hasNext(); ) {
             String name = names.next();
             if (!first.get(name).equals(second.get(name))) {
                 out.println("  " + name + "  JVM 1: " + shortened(first.get(name)) + "   JVM " + (finding.other() + 1)

@@ -1,6 +1,5 @@
 package dev.lockstep.cli.run;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.lockstep.calibration.Calibration;
 import dev.lockstep.calibration.CalibrationFailedException;
 import dev.lockstep.calibration.Calibrator;
@@ -52,6 +51,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /** Implements {@code lockstep calibrate}. */
 @Command(

@@ -1,6 +1,5 @@
 package dev.lockstep.cli.run;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.cli.CommandLines;
 import dev.lockstep.cli.CommandSession;
 import dev.lockstep.cli.ExitCode;
@@ -60,6 +59,7 @@ import java.util.function.IntFunction;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The command line's {@link ExperimentSession}: executes an experiment's runs, saves their outputs and tracks failures.

@@ -1,6 +1,5 @@
 package dev.lockstep.cli.study;
 
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.sweep.Design;
@@ -10,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
+import tools.jackson.databind.node.StringNode;
 
 /** The mixin that selects a sweep's experimental design . */
 final class DesignOptions {
@@ -49,7 +49,7 @@ final class DesignOptions {
         @Override
         public Design.Kind convert(String text) {
             try {
-                return LockstepMapper.json().bind(TextNode.valueOf(text), Design.Kind.class);
+                return LockstepMapper.json().bind(StringNode.valueOf(text), Design.Kind.class);
             } catch (InvalidInputException e) {
                 throw new TypeConversionException(String.valueOf(e.getMessage()).replaceFirst("^value=", "--design "));
             }

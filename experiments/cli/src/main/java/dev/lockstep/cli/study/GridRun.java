@@ -1,6 +1,5 @@
 package dev.lockstep.cli.study;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.check.FailedCode;
 import dev.lockstep.cli.CommandLines;
 import dev.lockstep.cli.CommandSession;
@@ -46,6 +45,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** Simulates cells times seeds. It is all of {@code sweep}, and of {@code run} and {@code compare} whenever they have several runs. */
 @Internal
@@ -315,10 +315,10 @@ public final class GridRun {
             }
             Path path = Path.of(nameOrFile);
             SweepFile file = SweepFile.read(path, fields);
-            if (!file.scenario().isTextual()) {
+            if (!file.scenario().isString()) {
                 return new SweepSource(ScenarioTree.of(file.scenario()).readFrom(path), null, file);
             }
-            String scenario = file.scenario().textValue();
+            String scenario = file.scenario().stringValue(null);
             Path sibling = path.resolveSibling(scenario);
             String found = Files.isRegularFile(sibling) ? sibling.toString() : scenario;
             CatalogEntry named = ScenarioSource.find(found);

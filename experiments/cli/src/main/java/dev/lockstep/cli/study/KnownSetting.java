@@ -1,7 +1,7 @@
 package dev.lockstep.cli.study;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.JsonNodes;
 import dev.lockstep.history.HistoryStore;
 import dev.lockstep.history.ScenarioMean;
 import dev.lockstep.scenario.Scenario;
@@ -16,6 +16,7 @@ import dev.lockstep.tuning.TuningPlan;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The best configuration of a scenario in the run database, among runs that differ from it only in the fields being
@@ -62,7 +63,7 @@ record KnownSetting(Setting setting, long runs, double mean) {
                 String path = "/" + FieldAssignment.dotted(parameter.path()).replace('.', '/');
                 JsonNode value = ShortFields.readable(fields).at(path);
                 if (!value.equals(ShortFields.readable(wanted).at(path))) {
-                    changes.put(parameter.path(), value.isValueNode() ? value.asText() : value.toString());
+                    changes.put(parameter.path(), value.isValueNode() ? JsonNodes.text(value) : value.toString());
                 }
             }
             Scenario changed = source.with(new Setting(changes).assignments()).bind();

@@ -1,8 +1,7 @@
 package dev.lockstep.history.report;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.Lists;
+import dev.lockstep.data.JsonNodes;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.history.RunRow;
 import dev.lockstep.history.StoredRunResult;
@@ -25,6 +24,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The command that repeats a stored run. It names no scenario file, which may have been edited, but sets each field in which the
@@ -48,7 +49,7 @@ record StoredRunCommand(@Nullable String command, String note) {
             return none("the release that recorded it did not store its runtime revision, plug-ins and thresholds");
         } else if (origin.runtimeRevision() != RuntimeRevision.LATEST) {
             return none("it ran in " + RuntimeRevision.text(origin.runtimeRevision()));
-        } else if (stored.result().path("stopped").asText().equals("STOPPED")) {
+        } else if (JsonNodes.text(stored.result().path("stopped")).equals("STOPPED")) {
             return none("its experiment or search ended it early");
         } else if (!origin.changedFiles().isEmpty()) {
             return none("these files have changed since: " + String.join(", ", origin.changedFiles()));
@@ -167,10 +168,10 @@ record StoredRunCommand(@Nullable String command, String note) {
                 addDifferences(prefix + name + ".", now, value, true, into);
             } else {
                 boolean isPlain = isShort
-                        && value.isTextual()
-                        && PLAIN.matcher(value.textValue()).matches();
+                        && value.isString()
+                        && PLAIN.matcher(value.stringValue(null)).matches();
                 into.add(prefix + name + "="
-                        + (value.isMissingNode() ? "null" : isPlain ? value.textValue() : value.toString()));
+                        + (value.isMissingNode() ? "null" : isPlain ? value.stringValue(null) : value.toString()));
             }
         }
     }

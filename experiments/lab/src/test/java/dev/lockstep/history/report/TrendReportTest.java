@@ -71,7 +71,7 @@ class TrendReportTest {
         assertThat(LockstepMapper.json()
                         .toTree(OutcomeJson.of(outcome))
                         .at("/tables/lan/rows/1/values/" + P99)
-                        .asText())
+                        .asString(""))
                 .isEqualTo("– (9 of 10 runs)");
     }
 

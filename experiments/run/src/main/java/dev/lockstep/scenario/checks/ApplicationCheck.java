@@ -1,6 +1,5 @@
 package dev.lockstep.scenario.checks;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.check.Examined;
 import dev.lockstep.check.FailedCode;
 import dev.lockstep.check.Invariant;
@@ -22,6 +21,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Runs one of the {@link ApplicationChecks} in a group. It is undecided unless the events that it needs have occurred. */
 final class ApplicationCheck implements Invariant {

@@ -1,6 +1,5 @@
 package dev.lockstep.scenario.checks;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.reflect.TypeToken;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.data.ClassFile;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The events that the code of an invariant refers to. An invariant receives every event and ignores most, so only these
@@ -41,8 +41,8 @@ record MentionedEvents(Set<String> types, Set<String> names) {
                 .forEach(name -> types.remove(name.substring(0, name.lastIndexOf('$'))));
         types.remove(ProtocolEvent.class.getName());
         if (settings != null) {
-            settings.forEach(value ->
-                    Stream.concat(Stream.of(value), JsonNodes.values(value)).forEach(item -> names.add(item.asText())));
+            settings.forEach(value -> Stream.concat(Stream.of(value), value.valueStream())
+                    .forEach(item -> names.add(JsonNodes.text(item))));
         }
         return new MentionedEvents(types, names);
     }

@@ -1,7 +1,5 @@
 package dev.lockstep.scenario.defaults;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.workload.OpenLoop;
@@ -13,6 +11,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The mix of a loop that sets none: the usual one, with only the operations that the protocol supports. */
 public final class DefaultMix {

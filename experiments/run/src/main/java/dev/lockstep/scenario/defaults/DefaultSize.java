@@ -1,6 +1,6 @@
 package dev.lockstep.scenario.defaults;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The numbers of replicas and clients of a scenario that sets none.

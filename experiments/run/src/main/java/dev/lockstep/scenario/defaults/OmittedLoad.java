@@ -1,7 +1,5 @@
 package dev.lockstep.scenario.defaults;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.UnsetFields;
 import dev.lockstep.workload.ClosedLoop;
 import dev.lockstep.workload.OpenLoop;
@@ -19,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The parts of a written workload that follow the cluster until they are set: the rate and arrivals of each open loop, and the kinds of
@@ -47,7 +47,7 @@ public final class OmittedLoad {
             }
             JsonNode mix = loop.path(OPERATIONS);
             KINDS.stream()
-                    .filter(part -> !mix.isTextual() && !mix.has(part))
+                    .filter(part -> !mix.isString() && !mix.has(part))
                     .forEach(part -> paths.add(ofMix(path, part)));
         });
         return paths;

@@ -1,6 +1,5 @@
 package dev.lockstep.scenario.engine;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.execution.ChildJvm;
@@ -23,6 +22,7 @@ import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A second JVM, which measures what the replicas of a run allocate and retain. In the caller's JVM, escape analysis would remove more

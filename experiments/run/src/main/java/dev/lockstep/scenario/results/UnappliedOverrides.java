@@ -2,7 +2,6 @@ package dev.lockstep.scenario.results;
 
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.check.Undecided;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.protocol.Cluster;
@@ -22,6 +21,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** Finds the overrides that waited for a restart or a time which never came. Replicas may start on any thread. */
 public final class UnappliedOverrides {

@@ -1,7 +1,5 @@
 package dev.lockstep.scenario.settings;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.UnsetFields;
 import dev.lockstep.node.RecordClass;
@@ -9,6 +7,8 @@ import dev.lockstep.scenario.syntax.JsonTrees;
 import java.lang.reflect.RecordComponent;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Writes a record that Java code has passed as a file would: only the parts in which it differs from the value that it replaces. */
 public final class ChangedParts {

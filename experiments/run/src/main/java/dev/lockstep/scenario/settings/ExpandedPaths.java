@@ -1,7 +1,5 @@
 package dev.lockstep.scenario.settings;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.Iterables;
 import dev.lockstep.scenario.syntax.FieldAssignment;
@@ -10,6 +8,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Lets an assignment to a scenario name an item that its accessors show, but that the user has not written: {@code faults.1} for one
@@ -45,7 +45,7 @@ public final class ExpandedPaths {
             List<String> list = path.subList(0, item);
             boolean isOmitted = JsonTrees.at(fields, list).isMissingNode();
             boolean hasOwner =
-                    JsonTrees.at(fields, path.subList(0, path.size() - 1)).isContainerNode();
+                    JsonTrees.at(fields, path.subList(0, path.size() - 1)).isContainer();
             if (isOmitted
                     ? JsonTrees.at(bound.get(), list).isArray()
                     : !hasOwner && isOnlyIn(bound.get(), fields, path)) {

@@ -1,6 +1,5 @@
 package dev.lockstep.scenario.settings;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.scenario.CatalogEntry;
@@ -8,6 +7,7 @@ import dev.lockstep.scenario.syntax.FieldAssignment;
 import dev.lockstep.scenario.syntax.JsonTrees;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Applies the {@code --set} assignments whose path begins with {@code experiment.} to an experiment's own parameters.

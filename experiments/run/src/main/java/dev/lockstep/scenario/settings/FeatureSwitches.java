@@ -1,7 +1,5 @@
 package dev.lockstep.scenario.settings;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.Features;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.Protocols;
@@ -10,6 +8,8 @@ import dev.lockstep.scenario.syntax.FieldPaths;
 import dev.lockstep.scenario.syntax.JsonTrees;
 import java.util.List;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Replaces {@code true} or {@code false} for the options of a whole feature by its {@linkplain dev.lockstep.node.Switch switches}. Assigning the

@@ -1,6 +1,5 @@
 package dev.lockstep.scenario.settings;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.UnsetFields;
 import dev.lockstep.scenario.defaults.DefaultWorkload;
@@ -9,6 +8,7 @@ import dev.lockstep.scenario.syntax.ShortFields;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** A call of the builder that passes a whole field, such as {@code network(...)}, and its effect on earlier assignments. */
 public final class LaterCall {
@@ -74,7 +74,7 @@ public final class LaterCall {
             List<String> above = path.subList(0, depth);
             JsonNode value = JsonTrees.at(given, above);
             boolean isChosen = above.equals(List.of(DefaultWorkload.FIELD))
-                    || ((value.isTextual() || path.get(depth - 1).equals(TOPOLOGY))
+                    || ((value.isString() || path.get(depth - 1).equals(TOPOLOGY))
                             && !value.equals(JsonTrees.at(defaults, above)));
             return isChosen && !value.has(path.get(depth));
         });

@@ -1,6 +1,5 @@
 package dev.lockstep.scenario.settings;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.UnsetFields;
 import dev.lockstep.scenario.syntax.JsonTrees;
@@ -9,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import tools.jackson.databind.JsonNode;
 
 /** Says what became of each assignment that met a {@link LaterCall}. */
 public record LaterCallNotes(List<Note> notes) {

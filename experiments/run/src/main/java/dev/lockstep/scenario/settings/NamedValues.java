@@ -1,7 +1,5 @@
 package dev.lockstep.scenario.settings;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.scenario.syntax.FieldAssignment;
 import dev.lockstep.scenario.syntax.FieldPaths;
@@ -9,6 +7,8 @@ import dev.lockstep.scenario.syntax.JsonTrees;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Lets a path lead into a name that stands for several fields, such as {@code YCSB_A} or {@code SMALL_WORLD}. */
 public final class NamedValues {
@@ -30,7 +30,7 @@ public final class NamedValues {
         for (int depth = 1; depth < assignment.path().size(); depth++) {
             List<String> path = assignment.path().subList(0, depth);
             JsonNode name = JsonTrees.at(fields, path);
-            if (name.isTextual() && name.textValue().matches("[A-Za-z][\\w.$-]*")) {
+            if (name.isString() && name.stringValue(null).matches("[A-Za-z][\\w.$-]*")) {
                 // other fields may be valid only after further assignments
                 alone(name, path)
                         .or(() -> valueIn(fields.deepCopy().retain(path.get(0)), path))

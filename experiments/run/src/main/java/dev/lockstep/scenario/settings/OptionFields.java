@@ -1,7 +1,5 @@
 package dev.lockstep.scenario.settings;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.protocol.ExtraOptions;
 import dev.lockstep.protocol.Protocol;
@@ -14,6 +12,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The options of a protocol and their defaults, by paths such as {@code options.replication.batchDelay}. A nested record is a section of

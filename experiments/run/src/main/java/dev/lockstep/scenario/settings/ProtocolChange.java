@@ -4,9 +4,8 @@ import static dev.lockstep.scenario.syntax.FieldPaths.ADMINISTRATION;
 import static dev.lockstep.scenario.syntax.FieldPaths.OPTIONS;
 import static dev.lockstep.scenario.syntax.FieldPaths.RANDOM_ADMINISTRATION;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.JsonNodes;
 import dev.lockstep.data.Suggestions;
 import dev.lockstep.data.UnsetFields;
 import dev.lockstep.node.Internal;
@@ -23,6 +22,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Moves the settings of a scenario to another protocol. Two protocols are variants if one has all options of the other. A variant gets
@@ -148,7 +149,7 @@ public final class ProtocolChange {
         try {
             if (path.startsWith(OPTIONS)) {
                 // two protocols may have an option of one name, which only one of them can derive
-                if (fields.at("/" + path.replace('.', '/')).asText().equals(UnsetFields.AUTO)) {
+                if (JsonNodes.text(fields.at("/" + path.replace('.', '/'))).equals(UnsetFields.AUTO)) {
                     ObjectNode alone = JsonTrees.emptyObject();
                     FieldAssignment.of(path, UnsetFields.AUTO).applyTo(alone);
                     JsonTrees.bindOptions(protocol.defaultOptions(), alone.path(OPTIONS));

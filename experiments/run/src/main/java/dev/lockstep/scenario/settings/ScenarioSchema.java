@@ -1,7 +1,7 @@
 package dev.lockstep.scenario.settings;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.scenario.syntax.SchemaGenerator;
+import tools.jackson.databind.JsonNode;
 
 /** The JSON Schema (2020-12) of scenario files, for validation and completion in editors. */
 public final class ScenarioSchema {

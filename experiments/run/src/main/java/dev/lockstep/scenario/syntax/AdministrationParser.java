@@ -1,9 +1,8 @@
 package dev.lockstep.scenario.syntax;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.IdRange;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.JsonNodes;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.protocol.AdministrativeAction;
 import dev.lockstep.protocol.Protocol;
@@ -12,6 +11,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Parses the {@code administration} list of a scenario. The protocol defines the syntax of each action. */
 public final class AdministrationParser {
@@ -55,7 +56,7 @@ public final class AdministrationParser {
         if (!item.isObject() || !item.has(AT) || !item.has(ACTION)) {
             throw new InvalidInputException(path + "=" + item + " must be an object with at and action");
         }
-        for (Iterator<String> fields = item.fieldNames(); fields.hasNext(); ) {
+        for (Iterator<String> fields = item.propertyNames().iterator(); fields.hasNext(); ) {
             String field = fields.next();
             if (!field.equals(AT) && !field.equals(ACTION) && !field.equals(GROUP)) {
                 throw new InvalidInputException(path + "." + field + " is unknown (known: at, action, group)");
@@ -81,10 +82,10 @@ public final class AdministrationParser {
         } catch (InvalidInputException e) {
             JsonNode single = written.deepCopy();
             if (!(single.findParent(NODE) instanceof ObjectNode fields)
-                    || !IdRange.matches(fields.path(NODE).asText())) {
+                    || !IdRange.matches(JsonNodes.text(fields.path(NODE)))) {
                 throw e;
             }
-            IdRange range = range(path, fields.path(NODE).asText());
+            IdRange range = range(path, JsonNodes.text(fields.path(NODE)));
             List<AdministrativeAction> actions = new ArrayList<>();
             for (int id = range.first(); id <= range.last(); id++) {
                 fields.put(NODE, id);

@@ -1,9 +1,6 @@
 package dev.lockstep.scenario.syntax;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
+import dev.lockstep.data.JsonNodes;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.fault.LinkFault;
@@ -14,6 +11,10 @@ import dev.lockstep.node.Internal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * The targets of one written fault that ask for zero nodes, such as {@code {count: 0}}, which give a sweep its baseline. They are
@@ -65,7 +66,7 @@ public final class EmptySelections {
         Map<String, FaultSyntax> kinds = FaultSyntax.all();
         List<String> paths = new ArrayList<>();
         for (int i = 0; i < list.size(); i++) {
-            String name = list.get(i).fieldNames().next();
+            String name = list.get(i).propertyNames().iterator().next();
             String entry = path + "[" + i + "]." + name;
             FaultSyntax kind = kinds.get(name);
             if (kind != null && list.get(i).get(name) instanceof ObjectNode fields) {
@@ -90,7 +91,7 @@ public final class EmptySelections {
         return (fault instanceof Trigger trigger && trigger.inject().stream().anyMatch(EmptySelections::areIn))
                 || fault.targets().stream()
                         .map(NodeTarget::role)
-                        .anyMatch(name -> name != null && name.startsWith("0") && isNone(TextNode.valueOf(name)));
+                        .anyMatch(name -> name != null && name.startsWith("0") && isNone(StringNode.valueOf(name)));
     }
 
     private void removeFrom(ObjectNode fields, String field, boolean emptyListMeansAll) {
@@ -112,7 +113,7 @@ public final class EmptySelections {
             if (!removeItems(FaultSyntax.GROUPS + "[" + i + "]", side)) {
                 // a role needs its brackets once no other side is a set
                 rest.add(
-                        side.isTextual() && NodeTarget.of(side.asText()).isRole()
+                        side.isString() && NodeTarget.of(JsonNodes.text(side)).isRole()
                                 ? sides.arrayNode().add(side)
                                 : side);
             }
@@ -128,7 +129,8 @@ public final class EmptySelections {
     }
 
     private static boolean namesRest(JsonNode side) {
-        return FaultTargets.items(side).stream().anyMatch(item -> item.asText().startsWith(NodeSet.REST));
+        return FaultTargets.items(side).stream()
+                .anyMatch(item -> JsonNodes.text(item).startsWith(NodeSet.REST));
     }
 
     /** Removes the empty targets from a value if it is a list. Returns whether it has no others. */
@@ -150,8 +152,8 @@ public final class EmptySelections {
     /** Returns whether a target asks for zero nodes. A share that only rounds to zero does not. */
     private static boolean isNone(JsonNode item) {
         return item.isObject()
-                ? item.path(amountOf(item)).asText().matches("0+(\\.0+)?%?")
-                : item.asText().matches("0+(\\.0+)?(%| nodes|%? of .+)");
+                ? JsonNodes.text(item.path(amountOf(item))).matches("0+(\\.0+)?%?")
+                : JsonNodes.text(item).matches("0+(\\.0+)?(%| nodes|%? of .+)");
     }
 
     private static JsonNode withOneNode(JsonNode item) {
@@ -160,8 +162,8 @@ public final class EmptySelections {
             one.remove(amountOf(item));
             return one.put(FaultTargets.COUNT, 1);
         }
-        String text = item.asText();
-        return text.contains(" of ") ? TextNode.valueOf("1" + text.substring(text.indexOf(" of "))) : oneNode();
+        String text = JsonNodes.text(item);
+        return text.contains(" of ") ? StringNode.valueOf("1" + text.substring(text.indexOf(" of "))) : oneNode();
     }
 
     private static String amountOf(JsonNode item) {

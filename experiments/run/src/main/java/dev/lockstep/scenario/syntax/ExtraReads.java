@@ -1,5 +1,6 @@
 package dev.lockstep.scenario.syntax;
 
+import dev.lockstep.data.JsonNodes;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.Suggestions;
 import dev.lockstep.node.ExtraValue;
@@ -104,7 +105,7 @@ public final class ExtraReads {
                                             + Suggestions.didYouMean(name, List.copyOf(names))));
         } else if (type != null && !value.fits(type)) {
             throw new IllegalArgumentException("options.extra." + name + "="
-                    + LockstepMapper.json().toTree(value).asText() + " must be " + ExtraValue.describe(type));
+                    + JsonNodes.text(LockstepMapper.json().toTree(value)) + " must be " + ExtraValue.describe(type));
         }
     }
 }

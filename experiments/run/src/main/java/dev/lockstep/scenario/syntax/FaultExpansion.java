@@ -5,15 +5,12 @@ import static dev.lockstep.scenario.syntax.FaultSyntax.LASTS;
 import static dev.lockstep.scenario.syntax.FaultSyntax.NODE;
 import static dev.lockstep.scenario.syntax.FaultSyntax.NODES;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.lockstep.byzantine.Behaviours;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.HeapLimit;
 import dev.lockstep.data.IdRange;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.JsonNodes;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.Quantities;
 import dev.lockstep.data.Suggestions;
@@ -38,6 +35,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * Expands the fault list of a scenario file into plain faults: lists and regions into their nodes, and repetitions and rolling
@@ -116,7 +117,7 @@ public final class FaultExpansion {
             throw new InvalidInputException(path + "=" + entry + " must be an object with exactly one of these fields: "
                     + String.join(", ", kinds.keySet()));
         }
-        String name = entry.fieldNames().next();
+        String name = entry.propertyNames().iterator().next();
         FaultSyntax kind = kinds.get(name);
         if (kind == null) {
             throw new InvalidInputException(path + "." + unknown(name, entry, List.copyOf(kinds.keySet())));
@@ -186,7 +187,7 @@ public final class FaultExpansion {
 
     private FaultPlan expand(FaultSyntax kind, ObjectNode fields) {
         List<String> known = kind.fields();
-        fields.fieldNames().forEachRemaining(field -> {
+        fields.propertyNames().forEach(field -> {
             if (!known.contains(field)) {
                 throw new IllegalArgumentException(unknown(field, fields, known));
             }
@@ -266,9 +267,10 @@ public final class FaultExpansion {
                 JsonNode group = groups.get(i);
                 groups.set(i, toTree(scoped.read(field, group, true)));
                 // [0, 1] is more likely one group with its brackets missing than two groups
-                boolean isSide = (hasSet && !group.isNumber()) || IdRange.matches(group.asText());
-                if (!isSide && !group.isContainerNode() && !scoped.namesRegion(field, group)) {
-                    throw new IllegalArgumentException(field + "=" + group.asText() + " must be a list or a region"
+                boolean isSide = (hasSet && !group.isNumber()) || IdRange.matches(JsonNodes.text(group));
+                if (!isSide && !group.isContainer() && !scoped.namesRegion(field, group)) {
+                    throw new IllegalArgumentException(field + "=" + JsonNodes.text(group)
+                            + " must be a list or a region"
                             + (hasSet ? ": write [" + group + "] for that node, or {count: " + group + "}" : ""));
                 }
             }
@@ -284,7 +286,7 @@ public final class FaultExpansion {
         }
         boolean isByMachine = MachineTargets.areShared(scenario.cluster()) && !scoped.hasGroup();
         String field = given.isEmpty() ? (isByMachine ? "machines" : NODES) : given.get(0);
-        JsonNode value = given.isEmpty() ? TextNode.valueOf(FaultTargets.ALL) : fields.get(field);
+        JsonNode value = given.isEmpty() ? StringNode.valueOf(FaultTargets.ALL) : fields.get(field);
         fields.remove(kind.selectors());
         if (kind.takesAllByDefault()) {
             boolean isUnlisted = given.isEmpty() && !scoped.hasGroup();
@@ -395,6 +397,6 @@ public final class FaultExpansion {
 
     private static String assignment(String field, JsonNode owner) {
         JsonNode value = owner.get(field);
-        return field + "=" + (value.isTextual() ? value.textValue() : value.toString());
+        return field + "=" + (value.isString() ? value.stringValue(null) : value.toString());
     }
 }

@@ -5,14 +5,15 @@ import static dev.lockstep.scenario.syntax.FaultSyntax.LASTS;
 import static dev.lockstep.scenario.syntax.FaultSyntax.NODE;
 import static dev.lockstep.scenario.syntax.TypeSchemas.DESCRIPTION;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.Iterators;
+import dev.lockstep.data.JsonNodes;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.fault.Trigger;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Extends the schemas of the fault records to the {@linkplain FaultSyntax syntax of scenario files}. */
 final class FaultSchemas {
@@ -53,8 +54,8 @@ final class FaultSchemas {
             if (Trigger.canInject(kind.type())) {
                 ObjectNode schema = definition(kind.type()).deepCopy();
                 Iterators.removeIf(
-                        schema.withArrayProperty(REQUIRED).elements(),
-                        field -> field.asText().equals(FaultSyntax.AT));
+                        schema.withArrayProperty(REQUIRED).values().iterator(),
+                        field -> JsonNodes.text(field).equals(FaultSyntax.AT));
                 choice.withObjectProperty(PROPERTIES).set(kind.name(), schema);
             }
         }
@@ -102,7 +103,7 @@ final class FaultSchemas {
     private static void allowInstead(ObjectNode schema, String field, List<String> alternatives) {
         ArrayNode required = schema.withArrayProperty(REQUIRED);
         for (int i = required.size() - 1; i >= 0; i--) {
-            if (required.get(i).asText().equals(field)) {
+            if (JsonNodes.text(required.get(i)).equals(field)) {
                 required.remove(i);
                 ArrayNode choices =
                         schema.withArrayProperty("allOf").addObject().putArray("anyOf");
@@ -113,7 +114,7 @@ final class FaultSchemas {
     }
 
     private ObjectNode definition(Class<?> type) {
-        String reference = types.of(type).path("$ref").asText();
+        String reference = JsonNodes.text(types.of(type).path("$ref"));
         return (ObjectNode) types.definitions().get(reference.substring(reference.lastIndexOf('/') + 1));
     }
 

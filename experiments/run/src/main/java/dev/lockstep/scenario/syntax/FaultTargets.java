@@ -1,9 +1,7 @@
 package dev.lockstep.scenario.syntax;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.lockstep.data.IdRange;
+import dev.lockstep.data.JsonNodes;
 import dev.lockstep.data.ShareText;
 import dev.lockstep.data.Suggestions;
 import dev.lockstep.fault.CommonRoles;
@@ -25,6 +23,9 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * Parses the targets of a fault in a scenario file: ids, roles, kinds, regions, machines, {@linkplain NodeSet sets},
@@ -90,9 +91,10 @@ final class FaultTargets {
         if (value == null || value.isNull()) {
             return this;
         }
-        NodeTarget number = value.isValueNode() && !value.asText().isBlank() ? NodeTarget.of(value.asText()) : null;
+        NodeTarget number =
+                value.isValueNode() && !JsonNodes.text(value).isBlank() ? NodeTarget.of(JsonNodes.text(value)) : null;
         if (number == null || number.isRole() || number.id() >= ids.groups()) {
-            throw new IllegalArgumentException(GROUP + "=" + (value.isValueNode() ? value.asText() : value)
+            throw new IllegalArgumentException(GROUP + "=" + (value.isValueNode() ? JsonNodes.text(value) : value)
                     + " must be an integer from 0 to " + (ids.groups() - 1) + ", with groups=" + ids.groups());
         }
         return new FaultTargets(this, number.id());
@@ -151,21 +153,21 @@ final class FaultTargets {
         return REGION_FIELDS.contains(field)
                 || (!MACHINE_FIELDS.contains(field)
                         && items(value).stream()
-                                .anyMatch(
-                                        item -> REGION_FIELDS.stream().anyMatch(item::has) || isRegion(item.asText())));
+                                .anyMatch(item ->
+                                        REGION_FIELDS.stream().anyMatch(item::has) || isRegion(JsonNodes.text(item))));
     }
 
     private List<NodeTarget> readItem(String field, JsonNode item, boolean withClients) {
         if (REGION_FIELDS.contains(field)) {
-            return region(field, item.isValueNode() ? item.asText() : item.toString(), withClients);
+            return region(field, item.isValueNode() ? JsonNodes.text(item) : item.toString(), withClients);
         }
         if (item instanceof ObjectNode object) {
             return readObject(field, object, withClients);
         }
-        if (!item.isValueNode() || item.isNull() || item.asText().isBlank()) {
+        if (!item.isValueNode() || item.isNull() || JsonNodes.text(item).isBlank()) {
             throw unknown(field, item.toString());
         }
-        String text = withoutService(item.asText().strip());
+        String text = withoutService(JsonNodes.text(item).strip());
         if (MACHINE_FIELDS.contains(field)) {
             return machines(field, text);
         }
@@ -217,7 +219,7 @@ final class FaultTargets {
                     OF + "=" + name + " must be all, clients, machines, a range, a kind of node or a region"
                             + Suggestions.didYouMean(name, regions.names()));
         }
-        return scoped.read(OF, TextNode.valueOf(name), false).stream()
+        return scoped.read(OF, StringNode.valueOf(name), false).stream()
                 .flatMap(target -> MachineTargets.nodes(target, cluster))
                 .toList();
     }
@@ -234,7 +236,7 @@ final class FaultTargets {
     }
 
     private FaultTargets inGroupOf(NodeSet set) {
-        return set.group() == NO_GROUP ? this : within(TextNode.valueOf(String.valueOf(set.group())));
+        return set.group() == NO_GROUP ? this : within(StringNode.valueOf(String.valueOf(set.group())));
     }
 
     private List<NodeTarget> readSet(String field, NodeSet set) {
@@ -258,26 +260,24 @@ final class FaultTargets {
 
     /** Reads {@code {count: 10}} or {@code {share: 0.3}}, each with an optional pool. */
     private List<NodeTarget> readSample(String field, ObjectNode sample) {
-        JsonNode pool = sample.has(OF) ? sample.path(OF) : TextNode.valueOf(ALL);
+        JsonNode pool = sample.has(OF) ? sample.path(OF) : StringNode.valueOf(ALL);
         if (sample.size() != (sample.has(OF) ? 2 : 1)
-                || !pool.isTextual()
-                || pool.asText().isBlank()) {
+                || !pool.isString()
+                || JsonNodes.text(pool).isBlank()) {
             throw new IllegalArgumentException(
                     field + "=" + sample + " must have either count or share, and optionally group and one name in of");
         }
-        String count = sample.path(COUNT).asText();
+        String count = JsonNodes.text(sample.path(COUNT));
         if (sample.has(COUNT) && !count.matches("[1-9]\\d{0,8}")) {
             throw new IllegalArgumentException(
                     field + ".count=" + sample.path(COUNT) + " must be an integer from 1 to the number of nodes");
         }
-        double share = sample.has(SHARE)
-                ? ShareText.parse(field + ".share", sample.path(SHARE).asText())
-                : 1;
+        double share = sample.has(SHARE) ? ShareText.parse(field + ".share", JsonNodes.text(sample.path(SHARE))) : 1;
         if (share == 0) {
             throw new IllegalArgumentException(field + ".share=0 must be above 0, to select at least one node");
         }
         NodeSet set = sample.has(COUNT) ? NodeSet.ofCount(Integer.parseInt(count)) : NodeSet.ofShare(share);
-        return readSet(field, set.within(pool.asText().strip(), NO_GROUP));
+        return readSet(field, set.within(JsonNodes.text(pool).strip(), NO_GROUP));
     }
 
     /** Returns {@code leader} for {@code zookeeper leader}, if that kind is the service, and likewise {@code follower}. */
@@ -294,7 +294,7 @@ final class FaultTargets {
         if (selector.has(COUNT) || selector.has(SHARE)) {
             return scoped.readSample(field, selector);
         }
-        String name = selector.size() == 1 ? selector.fieldNames().next() : "";
+        String name = selector.size() == 1 ? selector.propertyNames().iterator().next() : "";
         if (!FaultSyntax.SELECTORS.contains(name) || MACHINE_FIELDS.contains(field)) {
             throw unknown(field, object.toString());
         }

@@ -1,8 +1,7 @@
 package dev.lockstep.scenario.syntax;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Suppliers;
+import dev.lockstep.data.JsonNodes;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.RecordCopy;
 import dev.lockstep.fault.Fault;
@@ -13,6 +12,8 @@ import dev.lockstep.host.TriggerPoint;
 import dev.lockstep.node.Internal;
 import java.util.List;
 import java.util.function.Supplier;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Validates the type names in faults against {@link ProtocolTypes}. A misspelled name would disable its fault and let
@@ -67,9 +68,7 @@ public final class FaultTypeNames {
             LockstepMapper json = LockstepMapper.json();
             try {
                 FaultPlan plan = json.bind(faults, FaultPlan.class);
-                scenario.set(
-                        "faults",
-                        json.toTree(tolerating(scenario.path("protocol").asText(), plan)));
+                scenario.set("faults", json.toTree(tolerating(JsonNodes.text(scenario.path("protocol")), plan)));
             } catch (IllegalArgumentException reportedWhenBound) {
                 // the faults are not in the stored form, or the protocol is missing
             }

@@ -1,10 +1,7 @@
 package dev.lockstep.scenario.syntax;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.NullNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.JsonNodes;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.TextLimits;
 import dev.lockstep.data.UserClasses;
@@ -14,6 +11,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.NullNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * An assignment to one field of a scenario tree, such as {@code network.loss=0.01} or {@code faults.0.crash.at=3s}.
@@ -55,7 +56,9 @@ public record FieldAssignment(List<String> path, JsonNode value, String text) {
                 || value instanceof Map<?, ?>
                 || (value != null && value.getClass().isArray())) {
             JsonNode tree = UserClasses.toTree(value);
-            return tree.isValueNode() ? tree.asText() : LockstepMapper.json().write(tree);
+            return tree.isValueNode()
+                    ? JsonNodes.text(tree)
+                    : LockstepMapper.json().write(tree);
         }
         return String.valueOf(value);
     }
@@ -117,10 +120,10 @@ public record FieldAssignment(List<String> path, JsonNode value, String text) {
             return false;
         }
         JsonNode before = owner.path(BANDWIDTH);
-        if (path.size() == depth + 1 && value.isTextual() && before instanceof ObjectNode fields) {
+        if (path.size() == depth + 1 && value.isString() && before instanceof ObjectNode fields) {
             fields.set(RATE, value);
             return true;
-        } else if (before.isTextual()) {
+        } else if (before.isString()) {
             owner.putObject(BANDWIDTH).set(RATE, before);
         }
         return false;

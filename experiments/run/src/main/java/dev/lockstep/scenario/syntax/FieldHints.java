@@ -1,6 +1,5 @@
 package dev.lockstep.scenario.syntax;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.CaseFormat;
 import com.google.common.base.Strings;
 import com.google.common.base.Throwables;
@@ -19,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import tools.jackson.databind.JsonNode;
 
 /** Adds the full paths of the fields with the same or a similar name to the error for an unknown field. */
 @Internal
@@ -89,7 +89,11 @@ public final class FieldHints {
             // as in workload.clients or raft.batchDelay
             JsonNode value = JsonTrees.at(fields, List.of(path.split("\\.", -1)));
             hints.addAll(named(
-                    value.isObject() && value.size() == 1 ? value.fieldNames().next() : name, path, ""));
+                    value.isObject() && value.size() == 1
+                            ? value.propertyNames().iterator().next()
+                            : name,
+                    path,
+                    ""));
         }
         if (hints.isEmpty()
                 && closest.filter(other -> (likeness(name, other) > 0 && !other.startsWith(name))
@@ -110,7 +114,7 @@ public final class FieldHints {
 
     /** The top level has too many fields to list, and what is sought there is usually an option. */
     private static String whereToLook(JsonNode fields) {
-        return "'lockstep help " + fields.path("protocol").asText("PROTOCOL")
+        return "'lockstep help " + fields.path("protocol").asString("PROTOCOL")
                 + "' lists the protocol's options, and docs/reference/scenarios.md the other fields";
     }
 

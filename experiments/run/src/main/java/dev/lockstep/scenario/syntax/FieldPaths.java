@@ -1,7 +1,7 @@
 package dev.lockstep.scenario.syntax;
 
-import com.fasterxml.jackson.core.JsonPointer;
 import java.util.List;
+import tools.jackson.core.JsonPointer;
 
 /** The dotted paths of a scenario's fields, such as {@code options.replication.batchDelay}. */
 public final class FieldPaths {

@@ -1,12 +1,13 @@
 package dev.lockstep.scenario.syntax;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.JsonNodes;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.node.Internal;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The fields with which a file declares its format. This class is not in the {@code store} package, which depends on
@@ -59,15 +60,16 @@ public record FormatHeader(String name, int version) {
      * @throws InvalidInputException if the header is missing, or declares another format or a newer version
      */
     public void require(String fileName, JsonNode tree, String reader) {
-        String found = tree.path("format").asText();
+        String found = JsonNodes.text(tree.path("format"));
         if (!found.equals(name)) {
             throw new InvalidInputException(fileName + " must be a " + name + ", but "
                     + (found.isEmpty() ? "declares no format" : "is a " + found));
         }
-        int foundVersion = tree.path("formatVersion").asInt();
+        int foundVersion = tree.path("formatVersion").asInt(0);
         if (foundVersion > version) {
             throw new InvalidInputException(fileName + " has formatVersion=" + foundVersion + ", written by lockstep "
-                    + tree.path("lockstepVersion").asText() + "; " + reader + " supports versions up to " + version);
+                    + JsonNodes.text(tree.path("lockstepVersion")) + "; " + reader + " supports versions up to "
+                    + version);
         }
         if (tree.path("formatVersion").isInt() && foundVersion < 1) {
             throw new InvalidInputException(

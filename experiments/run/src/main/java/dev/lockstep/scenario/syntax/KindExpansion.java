@@ -1,10 +1,8 @@
 package dev.lockstep.scenario.syntax;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.ClassPathEntries;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.JsonNodes;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.RelativeFiles;
 import dev.lockstep.data.Suggestions;
@@ -18,6 +16,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Completes a scenario with kinds of node: reads the files that they include, derives the number of nodes, and replaces
@@ -75,11 +76,12 @@ public final class KindExpansion {
         int groups = expanded.path("groups").asInt(1);
         if (groups < 1 || groups > NodeKinds.MAX_NODES / kinds.nodes()) {
             throw new IllegalArgumentException("groups="
-                    + expanded.path("groups").asText() + " must be between 1 and " + NodeKinds.MAX_NODES / kinds.nodes()
+                    + JsonNodes.text(expanded.path("groups")) + " must be between 1 and "
+                    + NodeKinds.MAX_NODES / kinds.nodes()
                     + ", because the kinds have " + kinds.nodes() + " nodes in each");
         }
         expanded.putIfAbsent(NODES, expanded.numberNode((long) groups * kinds.nodes()));
-        if (options.at("/client/className").asText().isEmpty()) {
+        if (JsonNodes.text(options.at("/client/className")).isEmpty()) {
             expanded.putIfAbsent("clients", expanded.numberNode(0));
         }
         JsonNode overrides = expanded.path("overrides");
@@ -98,32 +100,32 @@ public final class KindExpansion {
     /** Returns the protocol of a scenario that has kinds, and otherwise null. */
     private static @Nullable Protocol<?> protocolOf(ObjectNode fields) {
         JsonNode name = fields.path("protocol");
-        return name.isTextual() && fields.path(OPTIONS).has(KINDS) ? Protocols.named(name.asText()) : null;
+        return name.isString() && fields.path(OPTIONS).has(KINDS) ? Protocols.named(JsonNodes.text(name)) : null;
     }
 
     private static void add(ArrayNode ids, String field, JsonNode node, NodeKinds kinds, int groups) {
-        if (!node.isTextual() || node.asText().matches("-?\\d+")) {
+        if (!node.isString() || JsonNodes.text(node).matches("-?\\d+")) {
             ids.add(node);
             return;
         }
-        List<Integer> named = kinds.select(node.asText(), groups);
+        List<Integer> named = kinds.select(JsonNodes.text(node), groups);
         if (named.isEmpty() && OverrideSets.isSet(node)) {
             ids.add(node);
         } else if (named.isEmpty()) {
             List<String> names = Stream.concat(kinds.names().stream(), kinds.nodeNames().stream())
                     .toList();
-            throw new IllegalArgumentException(field + "=" + node.asText() + " must be an id, or one of "
-                    + String.join(", ", names) + Suggestions.didYouMean(node.asText(), names));
+            throw new IllegalArgumentException(field + "=" + JsonNodes.text(node) + " must be an id, or one of "
+                    + String.join(", ", names) + Suggestions.didYouMean(JsonNodes.text(node), names));
         }
         named.forEach(ids::add);
     }
 
     private static ObjectNode read(String field, JsonNode value, Map<String, String> shipped, @Nullable Path file) {
-        String name = value.asText();
+        String name = JsonNodes.text(value);
         List<String> names = List.copyOf(shipped.keySet());
-        if (!value.isTextual() || !(shipped.containsKey(name) || name.contains(".") || name.contains("/"))) {
+        if (!value.isString() || !(shipped.containsKey(name) || name.contains(".") || name.contains("/"))) {
             throw new IllegalArgumentException(
-                    field + "=" + (value.isTextual() ? name : value) + " must be a YAML file, or one of "
+                    field + "=" + (value.isString() ? name : value) + " must be a YAML file, or one of "
                             + String.join(", ", names) + Suggestions.didYouMean(name, names));
         }
         String path = shipped.containsKey(name) ? null : RelativeFiles.locate(field, name, file);

@@ -1,7 +1,7 @@
 package dev.lockstep.scenario.syntax;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.IdRange;
+import dev.lockstep.data.JsonNodes;
 import dev.lockstep.data.Suggestions;
 import dev.lockstep.fault.RegionTargets;
 import dev.lockstep.groups.GroupIds;
@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The machines and regions of a scenario's replicas. Without shared machines, each replica is a machine. A position is
@@ -62,15 +63,17 @@ final class Layout {
         BitSet machines = new BitSet();
         for (JsonNode value : values.isArray() && !values.isEmpty() ? values : List.of(values)) {
             if (!selector.startsWith(MACHINE)) {
-                machinesIn(path, value.isValueNode() ? value.asText() : value.toString())
+                machinesIn(path, value.isValueNode() ? JsonNodes.text(value) : value.toString())
                         .forEach(machines::set);
-            } else if (IdRange.matches(value.asText())) {
-                IdRange.parse(path, value.asText(), cluster.machines()).ids().forEach(machines::set);
+            } else if (IdRange.matches(JsonNodes.text(value))) {
+                IdRange.parse(path, JsonNodes.text(value), cluster.machines())
+                        .ids()
+                        .forEach(machines::set);
             } else if (value.isIntegralNumber()
                     && value.canConvertToInt()
-                    && value.asInt() >= 0
-                    && value.asInt() < cluster.machines()) {
-                machines.set(value.asInt());
+                    && value.asInt(0) >= 0
+                    && value.asInt(0) < cluster.machines()) {
+                machines.set(value.asInt(0));
             } else {
                 throw new IllegalArgumentException(
                         path + "=" + value + " must be a machine from 0 to " + (cluster.machines() - 1));

@@ -1,12 +1,8 @@
 package dev.lockstep.scenario.syntax;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.IntNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.common.collect.Streams;
 import dev.lockstep.data.IdRange;
+import dev.lockstep.data.JsonNodes;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.network.Topology;
 import dev.lockstep.node.Internal;
@@ -23,6 +19,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.IntNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * Replaces the regions, zones and machines in witnesses, leader priorities and overrides by replica ids. All groups share
@@ -104,7 +105,9 @@ public final class LocationExpansion {
 
     private static boolean isLocation(JsonNode value) {
         return value.isObject()
-                || (value.isTextual() && !value.asText().matches("-?\\d+") && !IdRange.matches(value.asText()));
+                || (value.isString()
+                        && !JsonNodes.text(value).matches("-?\\d+")
+                        && !IdRange.matches(JsonNodes.text(value)));
     }
 
     private static boolean hasLocatedOverrides(JsonNode fields) {
@@ -172,11 +175,11 @@ public final class LocationExpansion {
     private void readPriority(Map.Entry<String, JsonNode> entry) {
         String path = OPTIONS + "." + PRIORITIES;
         JsonNode priority = entry.getValue();
-        if (!priority.isIntegralNumber() || !priority.canConvertToInt() || priority.asInt() < 0) {
+        if (!priority.isIntegralNumber() || !priority.canConvertToInt() || priority.asInt(0) < 0) {
             throw new IllegalArgumentException(path + "." + entry.getKey() + "=" + priority
                     + " must be an integer of at least 0, as in {us-east-1: 2, machine 3: 1}");
         }
-        Location location = location(path, TextNode.valueOf(entry.getKey()), priority.asInt());
+        Location location = location(path, StringNode.valueOf(entry.getKey()), priority.asInt(0));
         if (location.priority > 0 && location.machines.stream().allMatch(this::isWitness)) {
             throw unmet(List.of(location), "only witnesses are there, and a witness never leads");
         }
@@ -185,20 +188,21 @@ public final class LocationExpansion {
 
     private Location location(String path, JsonNode written, int priority) {
         OverrideSets.rejectSample(path, written);
-        String selector =
-                written.isObject() && written.size() == 1 ? written.fieldNames().next() : "region";
-        JsonNode value = written.isTextual() ? written : written.path(selector);
+        String selector = written.isObject() && written.size() == 1
+                ? written.propertyNames().iterator().next()
+                : "region";
+        JsonNode value = written.isString() ? written : written.path(selector);
         if (!Layout.SELECTORS.contains(selector) || value.isMissingNode() || written.size() > 1) {
             throw new IllegalArgumentException(path + "=" + written
                     + " must be a region, {zone: NAME} or {machine: ID}; a list has either locations or replica ids");
         }
-        Matcher machine = MACHINE_NAME.matcher(written.asText());
+        Matcher machine = MACHINE_NAME.matcher(JsonNodes.text(written));
         if (machine.matches()) {
             selector = Layout.MACHINE;
             value = IntNode.valueOf(Integer.parseInt(machine.group(1)));
         }
         return new Location(
-                path + "=" + (written.isTextual() ? written.asText() : written.toString()),
+                path + "=" + (written.isString() ? JsonNodes.text(written) : written.toString()),
                 layout.select(path, selector, value),
                 !selector.startsWith(Layout.MACHINE),
                 priority);

@@ -1,9 +1,7 @@
 package dev.lockstep.scenario.syntax;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.IdRange;
+import dev.lockstep.data.JsonNodes;
 import dev.lockstep.data.ShareText;
 import dev.lockstep.fault.NodeSet;
 import dev.lockstep.fault.NodeTarget;
@@ -15,6 +13,9 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Replaces the ranges, counts, shares and {@code rest} in the nodes of overrides by replica ids. */
 final class OverrideSets {
@@ -26,13 +27,13 @@ final class OverrideSets {
     }
 
     static boolean isSet(JsonNode item) {
-        return IdRange.matches(item.asText()) || isRest(item) || isSample(item);
+        return IdRange.matches(JsonNodes.text(item)) || isRest(item) || isSample(item);
     }
 
     /** Rejects a count or share in a field that configures the cluster. */
     static void rejectSample(String field, JsonNode item) {
         if (isSample(item)) {
-            throw new IllegalArgumentException(field + "=" + (item.isTextual() ? item.asText() : item)
+            throw new IllegalArgumentException(field + "=" + (item.isString() ? JsonNodes.text(item) : item)
                     + " must be ids or a range such as 0..2: only faults and overrides take a count or share");
         }
     }
@@ -58,7 +59,9 @@ final class OverrideSets {
                     } else if (isRest(item)) {
                         withRest.put(field, ids);
                     } else if (isSet(item)) {
-                        IdRange.parse(field, item.asText(), replicas).ids().forEach(ids::add);
+                        IdRange.parse(field, JsonNodes.text(item), replicas)
+                                .ids()
+                                .forEach(ids::add);
                     } else {
                         ids.add(item);
                     }
@@ -84,9 +87,8 @@ final class OverrideSets {
 
     private static BigDecimal sizeOf(String field, JsonNode item, int replicas) {
         String amount = item.isObject()
-                ? item.path(item.has(FaultTargets.COUNT) ? FaultTargets.COUNT : FaultTargets.SHARE)
-                        .asText()
-                : item.asText();
+                ? JsonNodes.text(item.path(item.has(FaultTargets.COUNT) ? FaultTargets.COUNT : FaultTargets.SHARE))
+                : JsonNodes.text(item);
         boolean isShare = item.has(FaultTargets.SHARE) || amount.contains("%");
         if (item.size() > 1 || amount.contains(" of ") || !(isShare || amount.matches("\\d{1,9}( nodes?)?"))) {
             throw new IllegalArgumentException(
@@ -133,11 +135,13 @@ final class OverrideSets {
     }
 
     private static boolean isRest(JsonNode item) {
-        return item.asText().equals(NodeSet.REST);
+        return JsonNodes.text(item).equals(NodeSet.REST);
     }
 
     private static boolean isSample(JsonNode item) {
-        NodeSet set = item.isTextual() && !item.asText().isBlank() ? NodeSet.of(NodeTarget.of(item.asText())) : null;
+        NodeSet set = item.isString() && !JsonNodes.text(item).isBlank()
+                ? NodeSet.of(NodeTarget.of(JsonNodes.text(item)))
+                : null;
         return item.has(FaultTargets.COUNT) || item.has(FaultTargets.SHARE) || (set != null && set.isSample());
     }
 

@@ -1,13 +1,14 @@
 package dev.lockstep.scenario.syntax;
 
-import com.fasterxml.jackson.databind.JsonMappingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Throwables;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.node.Internal;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DatabindException;
+import tools.jackson.databind.JsonNode;
 
 /** Adds the syntax of lists and ranges to the error for a field that takes one value, but was given something like a range. */
 @Internal
@@ -25,8 +26,8 @@ public final class RangeHint {
     public static InvalidInputException addTo(InvalidInputException error, JsonNode fields) {
         boolean rejectsRange = FieldHints.unknownPath(error).isEmpty()
                 && Throwables.getCausalChain(error).stream()
-                        .anyMatch(cause ->
-                                cause instanceof JsonMappingException field && isRange(field.getPath(), fields));
+                        .anyMatch(
+                                cause -> cause instanceof DatabindException field && isRange(field.getPath(), fields));
         return rejectsRange
                 ? new InvalidInputException(
                         error.getMessage()
@@ -37,17 +38,19 @@ public final class RangeHint {
     }
 
     /** The path may be relative to a part of the scenario, such as its options. */
-    private static boolean isRange(List<JsonMappingException.Reference> path, JsonNode fields) {
-        String name = path.isEmpty() ? null : path.getLast().getFieldName();
+    private static boolean isRange(List<JacksonException.Reference> path, JsonNode fields) {
+        String name = path.isEmpty() ? null : path.getLast().getPropertyName();
         if (name == null || (path.size() > 1 && NODE_SET.matcher(name).matches())) {
             return false;
         }
         return Stream.of(fields, fields.path("options")).anyMatch(root -> {
             JsonNode value = root;
-            for (JsonMappingException.Reference step : path) {
-                value = step.getFieldName() == null ? value.path(step.getIndex()) : value.path(step.getFieldName());
+            for (JacksonException.Reference step : path) {
+                value = step.getPropertyName() == null
+                        ? value.path(step.getIndex())
+                        : value.path(step.getPropertyName());
             }
-            return value.isTextual() && RANGE.matcher(value.textValue()).matches();
+            return value.isString() && RANGE.matcher(value.stringValue(null)).matches();
         });
     }
 }

@@ -2,10 +2,6 @@ package dev.lockstep.scenario.syntax;
 
 import static dev.lockstep.scenario.syntax.TypeSchemas.DESCRIPTION;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.data.JsonNodes;
 import dev.lockstep.data.LockstepMapper;
@@ -22,6 +18,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Derives the JSON Schema (2020-12) of scenario files from the records that they are bound to. */
 public final class SchemaGenerator {
@@ -37,7 +37,7 @@ public final class SchemaGenerator {
     /** Derives the schema, with the options of each protocol on the class path. */
     public static JsonNode create() {
         JsonNode javadoc = JsonNodes.ofResource(SchemaGenerator.class, "javadoc.json");
-        return create(name -> javadoc.path(name).textValue());
+        return create(name -> javadoc.path(name).stringValue(null));
     }
 
     /**
@@ -214,8 +214,8 @@ public final class SchemaGenerator {
         ObjectNode item = list.putObject("items").put("type", "object").put("additionalProperties", false);
         item.putArray("required").add("at").add("action");
         item.putObject("properties")
-                .<ObjectNode>set("at", types.of(Duration.class))
-                .<ObjectNode>set("group", types.of(int.class))
+                .set("at", types.of(Duration.class))
+                .set("group", types.of(int.class))
                 .set("action", types.of(actions));
         return list;
     }

@@ -1,7 +1,5 @@
 package dev.lockstep.scenario.syntax;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.lockstep.byzantine.Behaviours;
 import dev.lockstep.data.HeapLimit;
 import dev.lockstep.data.LockstepMapper;
@@ -30,6 +28,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * Replaces each {@link NodeSet} of a plan by its nodes, once the seed is known. Hosts, checks and capsules see only the
@@ -107,7 +107,7 @@ public final class SetExpansion {
     /** Reads a target that may be the text of a list. */
     private static JsonNode itemsOf(NodeTarget nodes) {
         String text = nodes.toString();
-        return text.startsWith("[") ? LockstepMapper.yaml().readTree(text) : TextNode.valueOf(text);
+        return text.startsWith("[") ? LockstepMapper.yaml().readTree(text) : StringNode.valueOf(text);
     }
 
     /** Like {@link FaultPlan#validate}, for a plan that may have sets. */

@@ -1,14 +1,15 @@
 package dev.lockstep.scenario.syntax;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.JsonNodes;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.node.Internal;
 import dev.lockstep.workload.OperationMix;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Short spellings of the most common fields. They are replaced by their full paths when they are read, so a scenario never contains
@@ -85,7 +86,7 @@ public final class ShortFields {
             // a name such as YCSB_A supplies the other fields
             if (JsonTrees.at(root, move.path().subList(0, 2)) instanceof ObjectNode loop
                     && move.path().get(2).equals("operations")
-                    && OperationMix.presets().get(loop.path("operations").asText()) != null) {
+                    && OperationMix.presets().get(JsonNodes.text(loop.path("operations"))) != null) {
                 loop.set("operations", tree(LockstepMapper.json().bind(loop.get("operations"), OperationMix.class)));
             }
             move.applyTo(root);
@@ -131,7 +132,7 @@ public final class ShortFields {
         JsonNode copy = root.deepCopy();
         for (Field field : ALL) {
             JsonNode value = JsonTrees.at(root, pathOf(field, kindOf(field, root)));
-            if (!value.isMissingNode() && (!field.equals(ROUND_TRIP) || value.isTextual())) {
+            if (!value.isMissingNode() && (!field.equals(ROUND_TRIP) || value.isString())) {
                 ((ObjectNode) copy.get(field.owner))
                         .set(
                                 field.name,
@@ -194,7 +195,7 @@ public final class ShortFields {
     }
 
     private static String text(JsonNode value) {
-        return value.isValueNode() ? value.asText() : value.toString();
+        return value.isValueNode() ? JsonNodes.text(value) : value.toString();
     }
 
     private static JsonNode tree(Object value) {

@@ -1,14 +1,15 @@
 package dev.lockstep.scenario.syntax;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Throwables;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.JsonNodes;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.node.Internal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Reports an overflow of virtual time as an error in the scenario. Durations have no common limit: one that is only
@@ -44,8 +45,8 @@ public final class TimeOverflow {
     }
 
     private static void addHuge(String path, JsonNode node, List<String> huge) {
-        if (node.isTextual() && HUGE.matcher(node.asText()).matches()) {
-            huge.add(path + "=" + node.asText());
+        if (node.isString() && HUGE.matcher(JsonNodes.text(node)).matches()) {
+            huge.add(path + "=" + JsonNodes.text(node));
         }
         node.properties()
                 .forEach(field -> addHuge((path.isEmpty() ? "" : path + ".") + field.getKey(), field.getValue(), huge));

@@ -1,6 +1,6 @@
 package dev.lockstep.scenario.syntax;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.data.JsonNodes;
 import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.network.Topology;
 import dev.lockstep.node.Internal;
@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Warns of ranges that begin at a replica and end at a client, as they do if replicas are counted from 1.
@@ -26,7 +27,7 @@ public record WrittenRanges(List<String> texts) {
     /** Returns the ranges in the written faults and the regional placement of the written network. */
     public static WrittenRanges in(JsonNode faults, JsonNode network) {
         List<String> all = new ArrayList<>();
-        network.at("/topology/regions/placement").fieldNames().forEachRemaining(all::add);
+        network.at("/topology/regions/placement").propertyNames().forEach(all::add);
         collect(faults, "", all);
         return new WrittenRanges(
                 all.stream().filter(RANGE.asMatchPredicate()).distinct().toList());
@@ -34,10 +35,10 @@ public record WrittenRanges(List<String> texts) {
 
     private static void collect(JsonNode value, String outerGroup, List<String> all) {
         String group = value.hasNonNull(FaultTargets.GROUP)
-                ? " of group " + value.path(FaultTargets.GROUP).asText()
+                ? " of group " + JsonNodes.text(value.path(FaultTargets.GROUP))
                 : outerGroup;
-        if (value.isTextual()) {
-            all.add(value.asText().strip() + group);
+        if (value.isString()) {
+            all.add(JsonNodes.text(value).strip() + group);
         } else if (FaultTargets.MACHINE_FIELDS.stream().noneMatch(value::hasNonNull)) {
             value.forEach(child -> collect(child, group, all));
         }

@@ -1,10 +1,11 @@
 package dev.lockstep.store.migration;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.data.JsonNodes;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.UnsetFields;
 import dev.lockstep.node.Internal;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The values that earlier releases stored for fields whose default is {@code auto}. A user may have chosen them too, so a
@@ -25,19 +26,19 @@ public final class FormerDefaults {
     /** Replaces {@code auto} in a resolved scenario with the former value. */
     public static void replaceAuto(ObjectNode scenario) {
         // the number is replaced too, because nodes of different integer types are not equal
-        if (isAuto(scenario, "eventLimit") || scenario.path("eventLimit").asLong() == EVENT_LIMIT) {
+        if (isAuto(scenario, "eventLimit") || scenario.path("eventLimit").asLong(0) == EVENT_LIMIT) {
             scenario.put("eventLimit", EVENT_LIMIT);
         }
         replaceFields(scenario.path("checks"), CHECKS);
-        if (scenario.path("protocol").asText().equals("raft")) {
+        if (JsonNodes.text(scenario.path("protocol")).equals("raft")) {
             replaceFields(scenario.path("options"), RAFT_OPTIONS);
         }
-        if (scenario.path("protocol").asText().equals("gossipsub")) {
+        if (JsonNodes.text(scenario.path("protocol")).equals("gossipsub")) {
             replaceFields(scenario.path("options"), GOSSIPSUB_OPTIONS);
         }
-        if (scenario.path("protocol").asText().equals("pbft")
+        if (JsonNodes.text(scenario.path("protocol")).equals("pbft")
                 && scenario.at("/options/clients") instanceof ObjectNode clients
-                && clients.path("lanes").asInt() == 0) {
+                && clients.path("lanes").asInt(0) == 0) {
             clients.put("lanes", LANES);
         }
         replaceStarts(scenario.path("workload"));
@@ -59,6 +60,6 @@ public final class FormerDefaults {
     }
 
     private static boolean isAuto(JsonNode parent, String field) {
-        return parent.path(field).asText().equals(UnsetFields.AUTO);
+        return JsonNodes.text(parent.path(field)).equals(UnsetFields.AUTO);
     }
 }

@@ -1,10 +1,11 @@
 package dev.lockstep.store.migration;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.data.JsonNodes;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.workload.FormerTraces;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** States how an earlier release read the traces and graphs that are now rejected as ambiguous. */
 final class FormerTables {
@@ -20,13 +21,13 @@ final class FormerTables {
             return;
         }
         for (JsonNode trace : scenario.path("workload").findParents(CSV)) {
-            if (trace.path(CSV).isTextual()) {
+            if (trace.path(CSV).isString()) {
                 ((ObjectNode) trace)
-                        .put(CSV, FormerTraces.restated(trace.path(CSV).textValue()));
+                        .put(CSV, FormerTraces.restated(trace.path(CSV).stringValue(null)));
             }
         }
         List<ObjectNode> graphs = scenario.path("options").findParents(EDGES).stream()
-                .filter(graph -> graph.path(EDGES).isTextual())
+                .filter(graph -> graph.path(EDGES).isString())
                 .map(ObjectNode.class::cast)
                 .toList();
         if (!graphs.isEmpty() && !isValid(scenario)) {
@@ -36,8 +37,8 @@ final class FormerTables {
 
     /** An adjacency list is rejected only for its header, which was never read. */
     private static void restate(ObjectNode graph) {
-        if (graph.path(FORMAT).asText().equals("ADJACENCY_LIST")) {
-            graph.put(EDGES, graph.path(EDGES).textValue().replaceFirst("(?m)^[^#%\\n].*\\n", ""));
+        if (JsonNodes.text(graph.path(FORMAT)).equals("ADJACENCY_LIST")) {
+            graph.put(EDGES, graph.path(EDGES).stringValue(null).replaceFirst("(?m)^[^#%\\n].*\\n", ""));
         } else {
             graph.put(FORMAT, "EDGES");
         }

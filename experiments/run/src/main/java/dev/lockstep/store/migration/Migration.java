@@ -1,8 +1,8 @@
 package dev.lockstep.store.migration;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.node.Internal;
 import java.util.function.Consumer;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * One step from an earlier tree of a format towards the current one. It leaves {@code formatVersion} as the file has it.
@@ -20,7 +20,7 @@ public record Migration(int lastVersion, Consumer<ObjectNode> step) {
 
     /** Applies the step, if the file needs it. */
     public void applyTo(ObjectNode file) {
-        if (file.path("formatVersion").asInt() <= lastVersion) {
+        if (file.path("formatVersion").asInt(0) <= lastVersion) {
             step.accept(file);
         }
     }

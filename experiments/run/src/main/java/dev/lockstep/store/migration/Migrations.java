@@ -2,12 +2,12 @@ package dev.lockstep.store.migration;
 
 import static dev.lockstep.store.migration.Migration.ofEveryVersion;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.ScenarioTree;
 import java.util.List;
 import java.util.function.Supplier;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The steps of each format, in order. A version that only added optional fields needs none. */
 @Internal
@@ -82,6 +82,6 @@ public final class Migrations {
     }
 
     private static int revisionOf(JsonNode fields) {
-        return fields.path(ScenarioTree.REVISION).asInt();
+        return fields.path(ScenarioTree.REVISION).asInt(0);
     }
 }

@@ -1,6 +1,5 @@
 package dev.lockstep.store.migration;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.RecordClass;
@@ -8,6 +7,7 @@ import java.lang.reflect.RecordComponent;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Completes a result in a sweep's row or the run database, which has no format version of its own. */
 @Internal

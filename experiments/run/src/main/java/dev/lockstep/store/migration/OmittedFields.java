@@ -1,7 +1,6 @@
 package dev.lockstep.store.migration;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.data.JsonNodes;
 import dev.lockstep.node.CongestionControl;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.RuntimeRevision;
@@ -14,6 +13,8 @@ import dev.lockstep.workload.Routing;
 import dev.lockstep.workload.Trace;
 import java.time.Duration;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Fills in what a field that a stored scenario omits meant in the revision that stored it. Without this, the field takes
@@ -65,7 +66,7 @@ public final class OmittedFields {
     private static void allowLargeMessages(JsonNode scenario, int revision) {
         if (revision <= LAST_WITH_ANY_MESSAGE_SIZE
                 && scenario instanceof ObjectNode fields
-                && fields.path("protocol").asText().equals("gossipsub")
+                && JsonNodes.text(fields.path("protocol")).equals("gossipsub")
                 && !fields.path("options").has(MAX_MESSAGE_BYTES)
                 && hasLargeValues(fields)) {
             fields.withObjectProperty("options").put(MAX_MESSAGE_BYTES, Integer.MAX_VALUE);
@@ -92,7 +93,7 @@ public final class OmittedFields {
     /** Releases without {@code maxWindow} had no congestion window by default, and did not limit a stated one. */
     private static void stateWindow(ObjectNode network) {
         String none = CongestionControl.NONE.name();
-        if (network.path(CONGESTION_CONTROL).asText(none).equals(none)) {
+        if (network.path(CONGESTION_CONTROL).asString(none).equals(none)) {
             network.put(CONGESTION_CONTROL, none);
         } else {
             network.put(MAX_WINDOW, "1GiB");
@@ -101,7 +102,7 @@ public final class OmittedFields {
 
     /** Plain numbers in any time column counted from the start of the workload, which only the name {@code at} states. */
     private static void countFromZero(ObjectNode trace) {
-        String csv = trace.path(CSV).asText();
+        String csv = JsonNodes.text(trace.path(CSV));
         if (csv.contains("\n") && firstNanos(csv) == 0) {
             TIME_COLUMN
                     .matcher(csv)
@@ -127,9 +128,9 @@ public final class OmittedFields {
     private static void routeByClient(ObjectNode scenario) {
         JsonNode fields = ScenarioTree.of(scenario).toJson();
         if (!fields.has(ROUTING)
-                && fields.path("groups").asInt() > 1
-                && fields.path("clients").asInt() > 0
-                && fields.path("workload").findValuesAsText("choice").stream()
+                && fields.path("groups").asInt(0) > 1
+                && fields.path("clients").asInt(0) > 0
+                && fields.path("workload").findValuesAsString("choice").stream()
                         .anyMatch(choice -> !choice.equals(KeyChoice.UNIFORM.name()))) {
             scenario.put(ROUTING, Routing.CLIENT.name());
         }

@@ -1,7 +1,6 @@
 package dev.lockstep.store.migration;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.data.JsonNodes;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.scenario.ScenarioTree;
@@ -11,6 +10,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Adds the {@link RuntimeRevision} to a file that does not state it. Such a file is never of the current one. */
 @Internal
@@ -59,10 +60,10 @@ public final class StoredRevision {
 
     /** The scenario or a parameter of such a sweep selected the behaviour of its rows. In later ones, it only records an origin. */
     static void stateSelected(ObjectNode sweep) {
-        int ofRelease = sweep.path(ScenarioTree.REVISION).asInt();
+        int ofRelease = sweep.path(ScenarioTree.REVISION).asInt(0);
         SortedSet<Integer> selected = new TreeSet<>();
         for (JsonNode axis : sweep.path("axes")) {
-            if (axis.path("path").asText().equals(ScenarioTree.REVISION)) {
+            if (JsonNodes.text(axis.path("path")).equals(ScenarioTree.REVISION)) {
                 axis.path("values").forEach(value -> selected.add(value.asInt(ofRelease)));
             }
         }
@@ -94,6 +95,6 @@ public final class StoredRevision {
     }
 
     private static String versionOf(JsonNode file) {
-        return file.path("lockstepVersion").asText();
+        return JsonNodes.text(file.path("lockstepVersion"));
     }
 }

@@ -1,9 +1,7 @@
 package dev.lockstep.store.migration;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.Default;
+import dev.lockstep.data.JsonNodes;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.CheckResult;
@@ -14,6 +12,9 @@ import dev.lockstep.scenario.Judge;
 import dev.lockstep.scenario.Verdict;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Gives types to the facts that earlier releases stored only as sentences. The sentences are copied here, because they are part of
@@ -54,7 +55,7 @@ public final class StoredVerdicts {
         typeChecks(fields.path("checks"));
         for (JsonNode fault : fields.path("faults")) {
             if (fault.get("noEffect") instanceof ObjectNode why) {
-                why.put(KIND, kindOfFault(why.path(REASON).asText()).name());
+                why.put(KIND, kindOfFault(JsonNodes.text(why.path(REASON))).name());
             }
         }
     }
@@ -62,8 +63,8 @@ public final class StoredVerdicts {
     /** Returns the expectations of a stored scenario, whose protocol may not be loaded. */
     public static Expectations expectations(JsonNode scenario) {
         return new Expectations(
-                scenario.at("/checks/undecided").asText().equalsIgnoreCase("REPORT"),
-                scenario.at("/checks/watchdog").asText().matches("\\d.*"));
+                JsonNodes.text(scenario.at("/checks/undecided")).equalsIgnoreCase("REPORT"),
+                JsonNodes.text(scenario.at("/checks/watchdog")).matches("\\d.*"));
     }
 
     /**
@@ -98,7 +99,7 @@ public final class StoredVerdicts {
             if (check instanceof ObjectNode fields && !fields.has(KIND)) {
                 fields.put(
                         KIND,
-                        kindOf(check.path("name").asText(), check.path(REASON).asText())
+                        kindOf(JsonNodes.text(check.path("name")), JsonNodes.text(check.path(REASON)))
                                 .name());
             }
         }

@@ -2,8 +2,6 @@ package dev.lockstep.scenario.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
@@ -18,6 +16,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Groups track and check their own operations, and still have the result of observers that see all events in order. */
 class GroupedResultTest {
@@ -61,7 +61,7 @@ class GroupedResultTest {
         JsonNode result =
                 sameOnAnyThreads(FAULTY + "duration: 5s\nprotocol: " + protocol, run -> ProgressListener.NONE);
 
-        assertThat(result.at("/measures/outages").asLong()).isPositive();
+        assertThat(result.at("/measures/outages").asLong(0)).isPositive();
         assertThat(OF_OPERATIONS.stream().map(result::at).toList().hashCode()).isEqualTo(hash);
     }
 
@@ -73,9 +73,9 @@ class GroupedResultTest {
             }
         });
 
-        assertThat(result.path("stopped").asText()).isEqualTo("STOPPED");
-        assertThat(result.path("virtualSeconds").asDouble()).isEqualTo(3);
-        assertThat(result.at("/operations/pending").asLong()).isPositive();
+        assertThat(result.path("stopped").asString("")).isEqualTo("STOPPED");
+        assertThat(result.path("virtualSeconds").asDouble(0)).isEqualTo(3);
+        assertThat(result.at("/operations/pending").asLong(0)).isPositive();
     }
 
     @Test
@@ -99,13 +99,13 @@ class GroupedResultTest {
 
         assertThat(sameOnAnyThreads(healthy, run -> ProgressListener.NONE)
                         .path("checks")
-                        .findValuesAsText("status"))
+                        .findValuesAsString("status"))
                 .contains("PASSED")
                 .isSubsetOf("PASSED", "NOT_RUN");
         JsonNode result = sameOnAnyThreads(healthy + laggingReplica, run -> ProgressListener.NONE);
 
-        assertThat(result.at("/violations/0/invariant").asText()).isEqualTo("linearizability");
-        assertThat(result.at("/violations/0/detail").asText()).contains("key k2");
+        assertThat(result.at("/violations/0/invariant").asString("")).isEqualTo("linearizability");
+        assertThat(result.at("/violations/0/detail").asString("")).contains("key k2");
     }
 
     private static JsonNode sameOnAnyThreads(String yaml, Function<Run, ProgressListener> listener) {

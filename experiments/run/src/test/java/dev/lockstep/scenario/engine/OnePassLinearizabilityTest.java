@@ -3,8 +3,6 @@ package dev.lockstep.scenario.engine;
 import static dev.lockstep.scenario.Verdicts.assertPassed;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.measure.HistoryRecorder;
 import dev.lockstep.measure.linearizability.StaleReads;
@@ -24,6 +22,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Runs of Raft and PBFT prove linearizability in one pass, and have the same result if they need the full checker. */
 class OnePassLinearizabilityTest {
@@ -77,8 +77,8 @@ class OnePassLinearizabilityTest {
         Run exposed = Runner.prepare(STALE, 1);
         exposed.simulation();
         JsonNode expected = json(exposed.execute(ProgressListener.NONE));
-        assertThat(expected.at("/violations/0/invariant").asText()).isEqualTo("linearizability");
-        assertThat(expected.findValue(StaleReads.SHARE).asDouble()).isPositive();
+        assertThat(expected.at("/violations/0/invariant").asString("")).isEqualTo("linearizability");
+        assertThat(expected.findValue(StaleReads.SHARE).asDouble(0)).isPositive();
 
         SimulatedRun ahead = new SimulatedRun(STALE.resolve(1), List.of(), Duration.ZERO);
         ahead.threads(2);

@@ -3,8 +3,6 @@ package dev.lockstep.scenario.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.host.NodeFailures;
@@ -34,6 +32,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A run has the same result in order and on any number of threads. */
 class ParallelRunTest {
@@ -205,7 +205,7 @@ class ParallelRunTest {
         for (long seed : SampleSize.seeds(3)) {
             assertThat(assertSameOnAnyThreads(Scenario.fromYaml(kind.yaml), seed)
                             .path("events")
-                            .asLong())
+                            .asLong(0))
                     .isGreaterThan(500);
         }
     }
@@ -248,7 +248,7 @@ class ParallelRunTest {
 
         assertThat(assertSameOnAnyThreads(scenario, 1)
                         .at("/measures/nodeFailures")
-                        .asLong())
+                        .asLong(0))
                 .isPositive();
     }
 
@@ -257,7 +257,7 @@ class ParallelRunTest {
     void theEventLimitIsExact(String division) {
         JsonNode result = assertSameOnAnyThreads(faulty(Bug.NONE, division + ", eventLimit: 333"), 1);
 
-        assertThat(result.at("/violations/0/invariant").asText()).isEqualTo("event-limit");
+        assertThat(result.at("/violations/0/invariant").asString("")).isEqualTo("event-limit");
     }
 
     @Tag("ci")

@@ -2,7 +2,6 @@ package dev.lockstep.scenario.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.network.NetworkConfig;
 import dev.lockstep.network.Networks;
 import dev.lockstep.raft.RaftOptions;
@@ -18,6 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 class LaterCallTest {
     private static final NetworkConfig MESH = Networks.mesh(Duration.ofMillis(2));

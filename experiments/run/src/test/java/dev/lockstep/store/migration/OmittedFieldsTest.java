@@ -2,9 +2,6 @@ package dev.lockstep.store.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.gossip.gossipsub.GossipsubOptions;
 import dev.lockstep.network.NetworkConfig;
@@ -20,6 +17,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 class OmittedFieldsTest {
 
@@ -101,7 +101,7 @@ class OmittedFieldsTest {
 
         OmittedFields.fillInResolved(scenario, revision);
 
-        assertThat(trace.path("csv").asText()).isEqualTo(read.replace('|', '\n'));
+        assertThat(trace.path("csv").asString("")).isEqualTo(read.replace('|', '\n'));
     }
 
     @Test
@@ -119,7 +119,7 @@ class OmittedFieldsTest {
                         .csv()
                         .lines())
                 .containsExactly("at_s,client,kind,key,bytes", "2.000000000,,,\"a,b\",24", "3.500000000,,,\"c\",");
-        assertThat(stored.at("/options/peers/graph/format").asText()).isEqualTo("EDGES");
+        assertThat(stored.at("/options/peers/graph/format").asString("")).isEqualTo("EDGES");
     }
 
     @Test
@@ -133,6 +133,6 @@ class OmittedFieldsTest {
         OmittedFields.fillInResolved(stored, 10);
 
         assertThat(ScenarioTree.ofStored(stored).bind().nodes()).isEqualTo(5);
-        assertThat(stored.at("/options/peers/graph/edgeList").asText()).isEqualTo("0,1,2,old\n1,3,,\n");
+        assertThat(stored.at("/options/peers/graph/edgeList").asString("")).isEqualTo("0,1,2,old\n1,3,,\n");
     }
 }

@@ -1,6 +1,5 @@
 package dev.lockstep.explore.generate;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.protocol.Tunable;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import tools.jackson.databind.JsonNode;
 
 /** Samples a protocol's options with its own generator. */
 final class OptionGenerator {

@@ -1,7 +1,5 @@
 package dev.lockstep.explore.guided;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.RecordCopy;
@@ -42,6 +40,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Mutates the faults and administrative actions in the fault-injection phase of a scenario. Its faults must be listed
@@ -176,7 +176,7 @@ final class PlanMutator {
 
     private static Fault moved(Fault fault, Duration at) {
         JsonNode tree = LockstepMapper.json().toTree(fault);
-        ((ObjectNode) tree.elements().next()).put("at", DurationText.format(at));
+        ((ObjectNode) tree.values().iterator().next()).put("at", DurationText.format(at));
         return LockstepMapper.json().bind(tree, Fault.class);
     }
 

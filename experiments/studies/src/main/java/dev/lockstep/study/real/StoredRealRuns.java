@@ -1,9 +1,8 @@
 package dev.lockstep.study.real;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.Streams;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.JsonNodes;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.TextFiles;
 import dev.lockstep.node.Internal;
@@ -32,6 +31,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Reads the directory of {@code real --out} as tables. */
 @Internal
@@ -112,13 +113,12 @@ public final class StoredRealRuns {
     private void addCell(int index) {
         List<JsonNode> files = seeds(index).stream()
                 .map(StoredRealRuns::read)
-                .sorted(Comparator.comparingLong(file -> file.at("/real/seed").longValue()))
+                .sorted(Comparator.comparingLong(file -> file.at("/real/seed").longValue(0)))
                 .toList();
         Map<String, String> parameters = new LinkedHashMap<>();
         files.forEach(file -> file.path("parameters")
                 .properties()
-                .forEach(
-                        field -> parameters.put(field.getKey(), field.getValue().asText())));
+                .forEach(field -> parameters.put(field.getKey(), JsonNodes.text(field.getValue()))));
         Cell cell = Cell.of(index, parameters, Scenario.fromFile(ofCell(index).resolve("scenario.yaml")));
         cells.add(cell);
         boolean isCutShort = files.size() < seeds(0).size();
@@ -147,7 +147,7 @@ public final class StoredRealRuns {
         List<RunThreshold> thresholds = Streams.stream(file.path(THRESHOLDS))
                 .map(one -> LockstepMapper.json().bind(one, RunThreshold.class))
                 .toList();
-        plannedRuns = file.path(PLANNED_RUNS).asLong();
+        plannedRuns = file.path(PLANNED_RUNS).asLong(0);
         ObjectNode fields = ((ObjectNode) file).retain("real", "virtual");
         // no table shows the actions, and only the protocol knows their types
         for (String result : List.of("/real", "/virtual/result")) {

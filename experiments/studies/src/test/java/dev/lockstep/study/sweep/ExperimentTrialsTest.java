@@ -3,7 +3,6 @@ package dev.lockstep.study.sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.ImmutableMap;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.fault.FaultPlan;
@@ -30,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 class ExperimentTrialsTest {
 
@@ -40,12 +40,12 @@ class ExperimentTrialsTest {
         List<RunResult> results = run("{protocol: echo, duration: 2s}");
         JsonNode json = json(results);
 
-        assertThat(json.path("trials").intValue()).isEqualTo(3);
-        assertThat(json.path("seeds").asText()).isEqualTo("4..6");
+        assertThat(json.path("trials").intValue(0)).isEqualTo(3);
+        assertThat(json.path("seeds").asString("")).isEqualTo("4..6");
         assertThat(json.has("failedSeed")).isFalse();
-        assertThat(json.at("/cells/0/measures/operationsSucceeded/runs").intValue())
+        assertThat(json.at("/cells/0/measures/operationsSucceeded/runs").intValue(0))
                 .isEqualTo(3);
-        assertThat(json.at("/cells/0/measures/operationsSucceeded/mean").doubleValue())
+        assertThat(json.at("/cells/0/measures/operationsSucceeded/mean").doubleValue(0))
                 .isCloseTo(
                         results.stream()
                                 .mapToLong(run -> run.operations().succeeded())
@@ -57,11 +57,11 @@ class ExperimentTrialsTest {
     @Test
     void theFingerprintDependsOnEachTrialAndTheirOrder() {
         List<RunResult> results = run("{protocol: echo, duration: 2s}");
-        String fingerprint = json(results).path("fingerprint").asText();
+        String fingerprint = json(results).path("fingerprint").asString("");
         assertThat(fingerprint).matches("[0-9a-f]{16}");
         List<RunResult> swapped = List.of(results.get(1), results.get(0), results.get(2));
-        assertThat(json(swapped).path("fingerprint").asText()).isNotEqualTo(fingerprint);
-        assertThat(json(results.subList(0, 2)).path("fingerprint").asText()).isNotEqualTo(fingerprint);
+        assertThat(json(swapped).path("fingerprint").asString("")).isNotEqualTo(fingerprint);
+        assertThat(json(results.subList(0, 2)).path("fingerprint").asString("")).isNotEqualTo(fingerprint);
     }
 
     @Test
@@ -130,8 +130,8 @@ class ExperimentTrialsTest {
                 throwing, new ExperimentTrials(throwing, Seeds.range(1, 24), results, Map.of(), Map.of()), log);
 
         JsonNode json = LockstepMapper.json().toTree(OutcomeJson.of(outcome));
-        assertThat(json.path("failedTrials").intValue()).isEqualTo(24);
-        assertThat(json.at("/violations/0/invariant").asText()).isEqualTo("node-failed");
+        assertThat(json.path("failedTrials").intValue(0)).isEqualTo(24);
+        assertThat(json.at("/violations/0/invariant").asString("")).isEqualTo("node-failed");
         assertThat(json.path("failed")).hasSize(20);
         assertThat(lines(outcome))
                 .anyMatch(line -> line.startsWith("seed 1: violation of node-failed at event"))

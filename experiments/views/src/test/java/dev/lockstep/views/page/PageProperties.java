@@ -50,7 +50,7 @@ class PageProperties {
         assertThat(LockstepMapper.json()
                         .readTree(data.group(1))
                         .at("/0/series/0/name")
-                        .asText())
+                        .asString(""))
                 .isEqualTo(text);
     }
 
