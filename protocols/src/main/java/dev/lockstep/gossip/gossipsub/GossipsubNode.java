@@ -65,16 +65,16 @@ final class GossipsubNode implements Node {
 
     @Override
     public void receive(NodeContext context, int from, Message message) {
-        switch (message) {
-            case Publish publish -> publish(context, from, publish);
-            case PeerConnection.Closed closed -> peers.connectionClosed(context, closed.peer());
-            case GossipsubMessage own -> {
-                Peer peer = peers.receive(context, from, own);
-                if (peer != null) {
-                    process(context, peer, own);
-                }
+        // a chain, because a second switch on the path of every message costs about 5 %
+        if (message instanceof Publish publish) {
+            publish(context, from, publish);
+        } else if (message instanceof PeerConnection.Closed closed) {
+            peers.connectionClosed(context, closed.peer());
+        } else if (message instanceof GossipsubMessage own) {
+            Peer peer = peers.receive(context, from, own);
+            if (peer != null) {
+                process(context, peer, own);
             }
-            default -> {}
         }
     }
 
