@@ -60,7 +60,7 @@
     <test.forks>1</test.forks>
     <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.jit>
     <test.reports>surefire-reports</test.reports>
-    <!-- DuckDB loads a native library, and Kryo and Netty use sun.misc.Unsafe. Without these options, the JVM warns of both. -->
+    <!-- DuckDB loads a native library, and libraries under test use sun.misc.Unsafe. Without these options, the JVM warns of both. -->
     <jvm.permissions>--enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow</jvm.permissions>
     <!-- Set by the profile coverage. -->
     <test.agent/>
@@ -155,7 +155,7 @@
     <asm.version>9.11.1</asm.version>
     <guava.version>33.8.0-jre</guava.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <jackson.version>2.23.1</jackson.version>
+    <jackson.version>3.3.1</jackson.version>
     <jacoco.version>0.8.16</jacoco.version>
     <jmh.version>1.37</jmh.version>
     <jqwik.version>1.9.3</jqwik.version>
@@ -164,9 +164,10 @@
     <jspecify.version>1.0.1</jspecify.version>
     <jsvg.version>2.2.0</jsvg.version>
     <junit.version>6.1.3</junit.version>
-    <kafka.version>3.9.1</kafka.version>
+    <kafka.version>4.4.0</kafka.version>
     <kryo.version>5.7.1</kryo.version>
     <lincheck.version>3.7</lincheck.version>
+    <mockito.version>5.24.0</mockito.version>
     <netty.version>4.2.22.Final</netty.version>
     <nullaway.version>0.14.4</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
@@ -185,7 +186,8 @@
     <asm.oldest>9.8</asm.oldest>
     <guava.oldest>21.0</guava.oldest>
     <hdrhistogram.oldest>2.1.12</hdrhistogram.oldest>
-    <jackson.oldest>2.17.0</jackson.oldest>
+    <jackson.oldest>3.1.4</jackson.oldest>
+    <jackson-annotations.oldest>2.21</jackson-annotations.oldest>
     <netty.oldest>4.1.50.Final</netty.oldest>
     <snakeyaml.oldest>1.33</snakeyaml.oldest>
   </properties>

@@ -1,10 +1,10 @@
 package dev.lockstep.data;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.lockstep.node.Internal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import tools.jackson.core.JacksonException;
 
 /**
  * Limits on input size. They are far above any legitimate input, and far below the sizes that would exhaust CPU or
@@ -28,7 +28,14 @@ public final class TextLimits {
     /** The maximum number of bytes per character. */
     private static final int MAX_BYTES_PER_CHARACTER = 4;
 
+    private static final long MAX_DOCUMENT_BYTES = (long) MAX_BYTES_PER_CHARACTER * MAX_CHARACTERS;
+
     private TextLimits() {}
+
+    /** Returns the size to which the file that a field names may expand. */
+    static long maxBytes(String field) {
+        return field.equals("scenario") || field.equals("suite") ? MAX_DOCUMENT_BYTES : HeapLimit.MAX_ARRAY_LENGTH;
+    }
 
     /**
      * Rejects a file that is too large to be valid YAML input, without reading it.
@@ -39,7 +46,7 @@ public final class TextLimits {
     public static void requireSmall(String field, Path file) {
         try {
             long bytes = Files.size(file);
-            if (bytes > (long) MAX_BYTES_PER_CHARACTER * MAX_CHARACTERS) {
+            if (bytes > MAX_DOCUMENT_BYTES) {
                 throw new InvalidInputException(field + "=" + file + " has " + bytes + " bytes, but must have at most "
                         + MAX_CHARACTERS + " characters");
             }
@@ -49,12 +56,15 @@ public final class TextLimits {
     }
 
     /** Returns the first line of a Jackson error, without its reference to the Java method that defines a limit. */
-    public static String reason(JsonProcessingException e) {
+    public static String reason(JacksonException e) {
         return e.getOriginalMessage()
                 .lines()
                 .findFirst()
                 .orElse("")
-                .replaceFirst(", from `StreamReadConstraints[^`]*`", "");
+                .replaceFirst(", from `StreamReadConstraints[^`]*`", "")
+                .replaceFirst("^Duplicate Object property \"(.*)\"$", "Duplicate field '$1'")
+                .replace("property name", "field name")
+                .replaceFirst(" \\(for \\w+ starting at \\[Source: .*", "");
     }
 
     static void requireShort(String text) {
