@@ -104,8 +104,7 @@ public final class EveryFieldScenarios {
     /** Generates the contents of a scenario file in the directory. */
     public JsonNode fields(String template, long seed) throws IOException {
         ObjectNode written = (ObjectNode) LockstepMapper.yaml().readTree(DEFAULTS);
-        written.put("name", template)
-                .setAll(TEMPLATES.get(template).deepCopy().asObject());
+        written.put("name", template).setAll(TEMPLATES.get(template).deepCopy().asObject());
         if (written.path("options").has("jars") && !Files.exists(directory.resolve("classes"))) {
             Project.compileServer(directory, source -> source);
         }

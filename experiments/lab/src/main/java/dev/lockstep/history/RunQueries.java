@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -44,10 +45,11 @@ final class RunQueries {
         FROM wanted r ORDER BY number
         """;
 
-    private static final String HAS_NOT_PASSED = """
+    private static final String HAS_NOT_PASSED =
+            String.format(Locale.ROOT, """
         (NOT held OR run IN (SELECT run FROM figures WHERE name IN ('%s', '%s'))
             OR run IN (SELECT run FROM thresholds WHERE met IS NOT TRUE))
-        """.formatted(RunLine.UNDECIDED_CHECKS, RunLine.UNCHECKED);
+        """, RunLine.UNDECIDED_CHECKS, RunLine.UNCHECKED);
 
     private final Database database;
 
