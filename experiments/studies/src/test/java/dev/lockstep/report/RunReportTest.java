@@ -56,6 +56,8 @@ class RunReportTest {
         RunResult result =
                 run.execute(run.stoppingWhen(() -> run.observedSimulation().events() > 10_000));
 
-        assertThat(result.steadyLatency().latency()).isEqualTo(result.wholeRunLatency());
+        // only the warm-up is missing
+        long all = result.wholeRunLatency().count();
+        assertThat(result.steadyLatency().latency().count()).isBetween(all * 9 / 10, all);
     }
 }
