@@ -8,6 +8,7 @@ import com.google.common.base.Splitter;
 import com.google.common.base.Strings;
 import com.google.common.reflect.ClassPath;
 import dev.lockstep.cli.Lockstep;
+import dev.lockstep.data.JsonMappers;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.views.page.ChartImage;
 import java.io.ByteArrayOutputStream;
@@ -69,6 +70,11 @@ class OldestLibrariesTest {
         }
         assertThat(missing.keySet()).contains(Lockstep.class.getName(), Scenario.class.getName());
         missing.values().removeIf(Set::isEmpty);
+        // it only switches off a feature, which a Jackson without that method does not have
+        assertThat(missing.remove(JsonMappers.class.getName() + "$WithoutApplyView"))
+                .singleElement()
+                .asString()
+                .contains("findApplyView");
         assertThat(missing).containsOnlyKeys(Planted.class.getName());
     }
 

@@ -2,7 +2,6 @@ package dev.lockstep.bench;
 
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
-import com.google.common.collect.Streams;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.progress.ConsoleProgress;
@@ -13,6 +12,7 @@ import dev.lockstep.sweep.SweepExecution;
 import dev.lockstep.sweep.SweepResult;
 import dev.lockstep.sweep.SweepRun;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -120,10 +120,8 @@ public record BaselineSeeds(SweepExecution execution, List<String> imprecise, bo
             if (runs.stream().allMatch(run -> run.result().held())) {
                 BaselineRecorder recorder = new BaselineRecorder(withSeeds().plan());
                 runs.forEach(recorder::completed);
-                Streams.forEachPair(
-                        gate.applyTo(recorder.gridBaseline(null)).cases().stream(),
-                        cases.plan().cells().stream(),
-                        this::estimate);
+                Iterator<Cell> cells = cases.plan().cells().iterator();
+                gate.applyTo(recorder.gridBaseline(null)).cases().forEach(one -> estimate(one, cells.next()));
             }
         }
 

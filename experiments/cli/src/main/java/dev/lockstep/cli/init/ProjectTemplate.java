@@ -101,7 +101,7 @@ record ProjectTemplate(String name, ProjectKind kind) {
                 .put("CLASSES", tool.classDirectory)
                 .put("JVM_OPTIONS", jvmOptions())
                 .put("IDE_OPTIONS", jvmOptions() + " " + COLLECTOR)
-                .buildOrThrow();
+                .build();
         Map<String, Boolean> conditions = Map.of(
                 "protocol",
                 kind.simulatesProtocol(),
