@@ -49,7 +49,7 @@ class TerminalSessionTest {
 
         assertThat(text())
                 .containsSubsequence(
-                        "A THRESHOLD WAS CROSSED", "did not finish", "all checks held", "repeat   ", "so far");
+                        "A THRESHOLD WAS CROSSED", "all checks held so far", "did not finish", "repeat   ", "so far");
     }
 
     private TerminalSession session(String... thresholds) {
