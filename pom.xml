@@ -60,6 +60,10 @@
     <test.forks>1</test.forks>
     <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.jit>
     <test.reports>surefire-reports</test.reports>
+    <!-- JUnit interrupts a test after the first limit. jqwik has no timeout and a busy loop ignores interrupts,
+         so Surefire ends a module's JVM after the second. The profiles proofs and full-samples raise both. -->
+    <test.timeout>10m</test.timeout>
+    <test.moduleTimeoutSeconds>5400</test.moduleTimeoutSeconds>
     <!-- DuckDB loads a native library, and libraries under test use sun.misc.Unsafe. Without these options, the JVM warns of both. -->
     <jvm.permissions>--enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow</jvm.permissions>
     <!-- Set by the profile coverage. -->
@@ -457,12 +461,18 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <forkCount>${test.forks}</forkCount>
+          <forkedProcessTimeoutInSeconds>${test.moduleTimeoutSeconds}</forkedProcessTimeoutInSeconds>
           <!-- Tests that measure the heap need every full collection to compact it completely. -->
           <argLine>@{test.agent} -Dfile.encoding=UTF-8 -XX:+IgnoreUnrecognizedVMOptions -XX:+UseSerialGC -XX:NewSize=256m
             -XX:MarkSweepAlwaysCompactCount=1 -XX:MetaspaceSize=256m ${test.pages} ${test.jit} ${jvm.permissions}</argLine>
           <reportsDirectory>${project.build.directory}/${test.reports}</reportsDirectory>
           <properties>
-            <configurationParameters>jqwik.tries.default = ${test.tries}</configurationParameters>
+            <configurationParameters>
+              jqwik.tries.default = ${test.tries}
+              junit.jupiter.execution.timeout.default = ${test.timeout}
+              junit.jupiter.execution.timeout.mode = disabled_on_debug
+              junit.jupiter.execution.timeout.threaddump.enabled = true
+            </configurationParameters>
           </properties>
           <systemPropertyVariables>
             <test.tries>${test.tries}</test.tries>
@@ -894,6 +904,8 @@
           -XX:Tier4BackEdgeThreshold=160000 -XX:FreqInlineSize=100 -XX:MaxInlineLevel=6 -XX:InlineSmallCode=1200
           -XX:LoopUnrollLimit=0 -XX:LoopOptsCount=5</test.jit>
         <test.reports>surefire-reports-slow</test.reports>
+        <test.timeout>2h</test.timeout>
+        <test.moduleTimeoutSeconds>43200</test.moduleTimeoutSeconds>
       </properties>
     </profile>
     <!-- With -Dtest, the named tests run whatever their tags, and a name that matches no test fails the build. -->
@@ -969,6 +981,31 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <id>full-samples</id>
+      <activation>
+        <property>
+          <name>test.tries</name>
+          <value>1000</value>
+        </property>
+      </activation>
+      <properties>
+        <test.timeout>2h</test.timeout>
+        <test.moduleTimeoutSeconds>43200</test.moduleTimeoutSeconds>
+      </properties>
+    </profile>
+    <!-- A test JVM may wait at a breakpoint for any time. JUnit detects the debugger itself. -->
+    <profile>
+      <id>debugger</id>
+      <activation>
+        <property>
+          <name>maven.surefire.debug</name>
+        </property>
+      </activation>
+      <properties>
+        <test.moduleTimeoutSeconds>0</test.moduleTimeoutSeconds>
+      </properties>
     </profile>
     <!-- Fewer page faults and TLB misses in test JVMs. -->
     <profile>

@@ -75,7 +75,7 @@ class SummaryMetricsTest {
             })
     void aNoteNamesOnlyMetricsThatAreShown(String command) {
         assertThat(output(command + " --summary"))
-                .contains("note: the window has")
+                .contains("note: the measurement window has")
                 .doesNotContain("p99 latency", "throughput");
         assertThat(output(command + " --verbose")).contains("the p99 latency is the slowest");
     }

@@ -120,7 +120,7 @@ class ResultTablesTest {
         Frame.Row overloaded = table.where(RATE, "400").rows().get(0);
         assertThat(overloaded.verdict()).isEqualTo("crossed threshold");
         List<String> marks = Splitter.on(", ").splitToList(overloaded.caveat());
-        assertThat(marks).contains("unserved", "overload");
+        assertThat(marks).contains("unserved requests", "overload");
         String inSummary = marks.get(0) + " +" + (marks.size() - 1);
         assertThat(result.toString().lines())
                 .anyMatch(

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param target the bound of the target grade, or null if there is none
  * @param acceptable the bound of the acceptable grade, or null if there is none
  * @param critical the bound of the critical grade, or null if there is none
- * @param text the formatted value and best bound, such as {@code 1.36 s of at most 2.1 s}
- * @param bounds the formatted bound of each grade
+ * @param text the formatted value, such as {@code 1.36 s}
+ * @param bounds the formatted bound of each grade. The best one has the relation too, as in {@code at most 2.1 s}
  */
 public record GradedFigure(
         String measure,
@@ -45,7 +45,7 @@ public record GradedFigure(
     private static GradedFigure graded(Map<Grade, BoundedFigure> row) {
         BoundedFigure best = row.values().iterator().next();
         Map<Grade, String> bounds = new EnumMap<>(Grade.class);
-        row.forEach((grade, metric) -> bounds.put(grade, metric.boundText()));
+        row.forEach((grade, metric) -> bounds.put(grade, (bounds.isEmpty() ? metric.relation() + " " : "") + metric.boundText()));
         return new GradedFigure(
                 best.measure(),
                 best.value(),
@@ -53,7 +53,7 @@ public record GradedFigure(
                 bound(row, Grade.TARGET),
                 bound(row, Grade.ACCEPTABLE),
                 bound(row, Grade.CRITICAL),
-                best.valueText() + " of " + best.relation() + " " + best.boundText(),
+                best.valueText(),
                 bounds);
     }
 

@@ -1,5 +1,9 @@
 package dev.lockstep.sweep;
 
+import java.util.Map;
+import java.util.HashMap;
+import java.util.Comparator;
+import java.util.Collection;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.node.Internal;
 import java.util.List;
@@ -35,23 +39,71 @@ public final class EstimateText {
 
     /** Like {@link #of(Estimate)}, in another unit, such as percent. */
     public static String of(@Nullable Estimate estimate, double scale) {
-        return estimate == null ? NONE : numbers(estimate, scale, "", "") + (isUnreliable(estimate) ? UNRELIABLE : "");
+        return estimate == null ? NONE : numbers(estimate, scale, place(estimate, scale), "", "") + mark(estimate);
+    }
+
+    /** Returns the format for means that are read against each other, such as those of a column. */
+    public static Compared among(Collection<Estimate> estimates) {
+        return new Compared(estimates);
+    }
+
+    /**
+     * Formats means so that a lower one never reads higher. On its own, 195.6 ± 31 reads {@code 200 ± 30}, and 196.5 ± 29 reads
+     * {@code 197 ± 29}. Next to the second, the first therefore gets another digit.
+     */
+    public static final class Compared {
+        private final Map<Estimate, Integer> refined = new HashMap<>();
+
+        private Compared(Collection<Estimate> estimates) {
+            List<Estimate> ascending = estimates.stream()
+                    .filter(estimate -> Double.isFinite(estimate.mean()))
+                    .sorted(Comparator.comparingDouble(Estimate::mean))
+                    .toList();
+            int next = 1;
+            while (next < ascending.size()) {
+                // another digit can in turn reverse the pair before
+                next = refine(ascending.get(next - 1), ascending.get(next)) ? Math.max(1, next - 1) : next + 1;
+            }
+        }
+
+        /** Gives two neighbours the same digits if they read in the wrong order, and returns whether it did. */
+        private boolean refine(Estimate lower, Estimate higher) {
+            int ofLower = placeOf(lower);
+            int ofHigher = placeOf(higher);
+            double excess = rounded(lower.mean(), ofLower) - rounded(higher.mean(), ofHigher);
+            int finer = Math.min(ofLower, ofHigher);
+            double error = lower.mean() == higher.mean() ? Math.abs(excess) : excess;
+            if (ofLower == ofHigher || !(error > Math.pow(10, finer) / 2)) {
+                return false;
+            }
+            refined.put(ofLower > finer ? lower : higher, finer);
+            return true;
+        }
+
+        private int placeOf(Estimate estimate) {
+            Integer place = refined.get(estimate);
+            return place == null ? place(estimate, 1) : place;
+        }
+
+        /** Like {@link EstimateText#of(Estimate)}. */
+        public String of(@Nullable Estimate estimate) {
+            return estimate == null ? NONE : numbers(estimate, 1, placeOf(estimate), "", "") + mark(estimate);
+        }
+
+        /** Formats only the rounded mean and its marks. */
+        public String meanOnly(Estimate estimate) {
+            return estimate.meanText(mean -> trimmed(mean, placeOf(estimate))) + mark(estimate);
+        }
     }
 
     /** Formats an estimate for text that has no {@link #legend}, with a unit after each number and its marks in words. */
     public static String spelledOut(Estimate estimate, double scale, String unit) {
-        return numbers(estimate, scale, "", unit) + estimate.intervalMark();
+        return numbers(estimate, scale, place(estimate, scale), "", unit) + estimate.intervalMark();
     }
 
     /** Like {@link #spelledOut}, for a difference, which has a plus sign if it is positive. */
     public static String signed(Estimate estimate, double scale, String unit) {
-        return numbers(estimate, scale, "+", unit) + estimate.intervalMark();
-    }
-
-    /** Like {@link #of(Estimate, double)}, but prints only the rounded mean and its marks. */
-    public static String meanOnly(Estimate estimate, double scale) {
-        int place = place(estimate, scale, scale * Objects.requireNonNullElse(estimate.halfWidth(), 0.0));
-        return estimate.meanText(value -> trimmed(scale * value, place)) + (isUnreliable(estimate) ? UNRELIABLE : "");
+        return numbers(estimate, scale, place(estimate, scale), "+", unit) + estimate.intervalMark();
     }
 
     /** Formats a value that has no interval. */
@@ -81,9 +133,8 @@ public final class EstimateText {
         return Stream.concat(bounds, risks).distinct().toList();
     }
 
-    private static String numbers(Estimate estimate, double scale, String plus, String unit) {
+    private static String numbers(Estimate estimate, double scale, int place, String plus, String unit) {
         double halfWidth = scale * Objects.requireNonNullElse(estimate.halfWidth(), 0.0);
-        int place = place(estimate, scale, halfWidth);
         String sign = rounded(scale * estimate.mean(), place) > 0 ? plus : "";
         if (rounded(halfWidth, place) == 0) {
             return estimate.meanText(mean -> sign + trimmed(scale * mean, place) + unit);
@@ -92,12 +143,17 @@ public final class EstimateText {
         return estimate.meanText(mean -> sign + number.apply(mean)) + estimate.intervalText(number);
     }
 
+    private static String mark(Estimate estimate) {
+        return isUnreliable(estimate) ? UNRELIABLE : "";
+    }
+
     private static boolean isUnreliable(Estimate estimate) {
         return estimate.unreliable() != null && estimate.halfWidth() != null;
     }
 
     /** Returns the power of ten of the last digit. */
-    private static int place(Estimate estimate, double scale, double halfWidth) {
+    private static int place(Estimate estimate, double scale) {
+        double halfWidth = scale * Objects.requireNonNullElse(estimate.halfWidth(), 0.0);
         double mean = scale * estimate.mean();
         double size = Math.max(Math.abs(mean), halfWidth);
         if (size == 0 || !Double.isFinite(size)) {

@@ -139,7 +139,7 @@ class BenchSuiteTest {
                 .as("the clients get the same from five times as many nodes")
                 .isEqualTo(Grade.ACCEPTABLE);
         assertThat(grades.figures(1).get(0).value()).isBetween(0.19, 0.21);
-        assertThat(grades.figures(1).get(0).text()).endsWith(" of at least 0.3");
+        assertThat(grades.figures(1).get(0).bounds()).containsValue("at least 0.3");
     }
 
     @Test

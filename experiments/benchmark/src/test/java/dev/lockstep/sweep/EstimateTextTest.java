@@ -2,6 +2,8 @@ package dev.lockstep.sweep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.SplittableRandom;
+import java.util.List;
 import dev.lockstep.comparison.Numbers;
 import org.junit.jupiter.api.Test;
 
@@ -30,6 +32,28 @@ class EstimateTextTest {
         assertThat(EstimateText.signed(bound, 100, " %")).isEqualTo("above +25 %");
         assertThat(EstimateText.of(unreliable)).isEqualTo("0.25 ± 0.05*");
         assertThat(EstimateText.spelledOut(unreliable, 1, "s")).isEqualTo("0.25s ± 0.05s (unreliable)");
+    }
+
+    @Test
+    void aMeanGetsAnotherDigitOnlyIfItWouldReverseAComparison() {
+        List<Estimate> column = List.of(estimate(196.6, 29), estimate(195.6, 31), estimate(412, 31));
+
+        assertThat(column.stream().map(EstimateText.among(column)::of))
+                .containsExactly("197 ± 29", "196 ± 31", "410 ± 30");
+    }
+
+    @Test
+    void aLowerMeanNeverReadsHigher() {
+        SplittableRandom random = new SplittableRandom(1);
+        for (int i = 0; i < 1_000; i++) {
+            List<Estimate> ascending = random.doubles(6, 90, 110)
+                    .sorted()
+                    .mapToObj(mean -> estimate(mean, StrictMath.pow(10, random.nextDouble(-2, 2))))
+                    .toList();
+
+            assertThat(ascending.stream().map(EstimateText.among(ascending)::meanOnly).map(Double::valueOf))
+                    .isSorted();
+        }
     }
 
     private static Estimate estimate(double mean, double halfWidth) {

@@ -1,5 +1,6 @@
 package dev.lockstep.cli;
 
+import dev.lockstep.results.Outcome;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.experiment.DataTable;
@@ -57,6 +58,7 @@ public final class Exports implements AutoCloseable {
     private final List<String> notes = new ArrayList<>();
     private boolean isSimulated = true;
     private @Nullable Frame resources;
+    private Runnable addPending = () -> {};
 
     private record Table(RecordedRuns rows, Function<Scenario, MetricRecorder> recorder) {}
 
@@ -127,6 +129,7 @@ public final class Exports implements AutoCloseable {
         if (shown != null) {
             requireRows(parts, scenarios, runs);
             tables.put(ExportOption.Kind.TABLE, table(parts, shown, "--by omits what cannot be split that way: "));
+            session.reports().completeWith(this::addParts);
         }
         for (ExportOption.Target target : targets) {
             switch (target.kind()) {
@@ -170,6 +173,11 @@ public final class Exports implements AutoCloseable {
         }
         return new Table(
                 new RecordedRuns(split, columns.all()), scenario -> new MetricRecorder(split, columns.of(scenario)));
+    }
+
+    /** Sets what adds the captures that may still be pending when the study has its outcome. */
+    public void awaitWith(Runnable addition) {
+        addPending = addition;
     }
 
     /** Adds a line to print after the files. */
@@ -266,14 +274,31 @@ public final class Exports implements AutoCloseable {
         session.messages().flush();
     }
 
-    private void printParts() {
+    /** Returns the tables of {@code --by}; none after Ctrl-C. */
+    private List<Frame> parts() {
         Table table = tables.get(ExportOption.Kind.TABLE);
-        if (table == null || session.isInterrupted()) {
-            return;
+        return table == null || session.isInterrupted()
+                ? List.of()
+                : Stream.concat(Stream.ofNullable(resources), Stream.of(table.rows.frame()))
+                        .filter(rows -> !rows.rows().isEmpty())
+                        .toList();
+    }
+
+    private void addParts(Outcome outcome) {
+        addPending.run();
+        List<String> groups = new ArrayList<>(List.of("node", "kind"));
+        groups.addAll(parts.labelNames());
+        for (Frame rows : parts()) {
+            String heading = rows.labels().stream()
+                    .filter(groups::contains)
+                    .collect(Collectors.joining(" and ", "By ", ""));
+            outcome.detail(heading, heading, rows.means());
         }
+    }
+
+    private void printParts() {
         // the notes follow the files
-        Stream.concat(Stream.ofNullable(resources), Stream.of(table.rows.frame()))
-                .filter(rows -> !rows.rows().isEmpty())
+        parts().stream()
                 .map(rows -> rows.explained(List.of(), List.of()).means())
                 .forEach(means -> {
                     session.messages().println();

@@ -1,5 +1,6 @@
 package dev.lockstep.cli;
 
+import java.util.function.Consumer;
 import com.google.common.base.Suppliers;
 import dev.lockstep.check.FailedCode;
 import dev.lockstep.data.HeapLimit;
@@ -57,6 +58,7 @@ public final class ReportFiles {
     private boolean mayDropFigures;
     private int failure = ExitCode.HELD;
     private List<String> verdicts = List.of();
+    private Consumer<Outcome> completion = _ -> {};
 
     /** Creates the files of a session, whose pages name the runtime revisions that it has by then. */
     ReportFiles(CommandSession session, SortedSet<Integer> revisions) {
@@ -262,6 +264,11 @@ public final class ReportFiles {
                 List.of());
     }
 
+    /** Sets what adds tables to the next outcome, after it was printed and before its page is built. */
+    void completeWith(Consumer<Outcome> addition) {
+        completion = addition;
+    }
+
     // After the runs
 
     /**
@@ -271,6 +278,8 @@ public final class ReportFiles {
      */
     public void write(Outcome outcome, Function<String, Page> pageOf) {
         verdicts = outcome.badVerdicts();
+        completion.accept(outcome);
+        completion = _ -> {};
         writePages(pageOf);
         for (Path file : files()) {
             if (FrameFiles.isTable(file)) {

@@ -185,7 +185,7 @@ function charts(container) {
 
 // The arguments that distinguish a session from others of its subject.
 const argumentsOf = ({command, kind, subject}) => [kind, subject].reduce((rest, word) => (rest + " ").startsWith(word + " ") ? rest.slice(word.length + 1) : rest, command)
-  .replace(/(^| )--seed 1(?= |$)/, "").replaceAll("--set ", "").trim();
+  .replace(/(^| )--seed 1(?= |$)/, "").trim();
 
 async function runs() {
   const [{sessions, verdicts, table: rows, reports}, {alerts}] = await Promise.all([ask("/api/sessions"), ask("/api/alerts")]);

@@ -77,6 +77,17 @@ public final class FrameNames {
         this.frame = frame;
     }
 
+    /** Returns a table whose figures name its arms as the table does, for a page that has both. */
+    public static Frame withArmsAsTyped(Frame table) {
+        Frame named = table;
+        if (table.labels().contains(ArmGrid.ARM)) {
+            for (String arm : table.valuesOf(ArmGrid.ARM)) {
+                named = ASSIGNMENTS.matcher(arm).matches() ? named.titled(arm, arm) : named;
+            }
+        }
+        return named;
+    }
+
     /** Returns the name and the unit of a label. */
     public MetricLabel heading(String label) {
         MetricLabel derived = derived(label);

@@ -1,5 +1,6 @@
 package dev.lockstep.results;
 
+import java.util.stream.IntStream;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.metric.MetricLabel;
 import dev.lockstep.metric.Metrics;
@@ -75,19 +76,35 @@ public final class FrameText {
             table = frame.isText(i) ? table.text(title) : table.figures(title);
         }
         marks.stream().map(Words::header).forEach(table::text);
+        List<EstimateText.Compared> formats = IntStream.range(0, frame.metrics().size())
+                .mapToObj(column -> format(frame, column))
+                .toList();
         for (Frame.Row row : frame.rows()) {
             List<Cell> cells = new ArrayList<>();
             row.labels().forEach(label -> cells.add(Cell.of(Wrapping.oneLine(label))));
-            row.values()
-                    .forEach(value -> cells.add(
-                            value instanceof Frame.Text text
-                                    ? new Cell(text.text(), text.tone())
-                                    : Cell.of(number(value))));
+            for (int i = 0; i < formats.size(); i++) {
+                Record value = row.values().get(i);
+                cells.add(
+                        value instanceof Frame.Text text
+                                ? new Cell(text.text(), text.tone())
+                                : Cell.of(number(value, formats.get(i))));
+            }
             marks.forEach(column -> cells.add(new Cell(
                     column.text.apply(row), column.header.equals(Frame.VERDICT) ? tone(row.verdict()) : Tone.PLAIN)));
             table.row(cells.toArray(Cell[]::new));
         }
         return table;
+    }
+
+    private static EstimateText.Compared format(Frame frame, int column) {
+        List<Estimate> means = new ArrayList<>();
+        for (Frame.Row row : frame.rows()) {
+            Record value = row.values().get(column);
+            if ((value instanceof Frame.Remarked one ? one.mean() : value) instanceof Estimate mean) {
+                means.add(mean);
+            }
+        }
+        return EstimateText.among(means);
     }
 
     private static Tone tone(String verdict) {
@@ -103,12 +120,12 @@ public final class FrameText {
     }
 
     /** Formats a {@link Measured}, an {@link Estimate} or an absent value. */
-    public static String number(@Nullable Record value) {
+    private static String number(@Nullable Record value, EstimateText.Compared format) {
         if (value instanceof Frame.Remarked one) {
-            return number(one.mean()) + (one.remark().isEmpty() ? "" : " (" + one.remark() + ")");
+            return format.of(one.mean()) + (one.remark().isEmpty() ? "" : " (" + one.remark() + ")");
         }
         if (!(value instanceof Measured one)) {
-            return EstimateText.of((Estimate) value);
+            return format.of((Estimate) value);
         }
         // an availability of 0.99996 must not read as 1
         double number = one.value();

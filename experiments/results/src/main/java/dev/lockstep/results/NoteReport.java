@@ -79,7 +79,7 @@ public final class NoteReport {
     /** Names the most important note of a cell in a word or two, and counts its others. Empty if it has none. */
     String marks(String cell) {
         List<String> marks = allMarks(cell);
-        return marks.isEmpty() ? "" : marks.get(0) + (marks.size() == 1 ? "" : " +" + (marks.size() - 1));
+        return marks.isEmpty() ? "" : marks.get(0) + (marks.size() == 1 ? "" : " and " + (marks.size() - 1) + " more");
     }
 
     /** Like {@link #marks}, but names them all, for a table or a figure that is read without the notes. */
@@ -113,7 +113,7 @@ public final class NoteReport {
                         counts.ineffectiveFaults().stream()
                                 .filter(fault ->
                                         fault.fault() != null && fault.cell().equals(cell))
-                                .map(fault -> "idle fault"))
+                                .map(fault -> "fault without effect"))
                 .filter(mark -> !mark.isEmpty())
                 .distinct()
                 .toList();
@@ -154,8 +154,9 @@ public final class NoteReport {
                                 counts.runs().count(cell)))
                         .toList());
         double highest = note.values().getMax();
+        String each = note.cells().size() > 1 ? " per run," + runs : runs;
         return NoteText.text(
-                new RunNote(note.kind(), note.subject(), highest), note.values().getMin() < highest, runs, shown);
+                new RunNote(note.kind(), note.subject(), highest), note.values().getMin() < highest, runs, each, shown);
     }
 
     public List<Fact> facts() {

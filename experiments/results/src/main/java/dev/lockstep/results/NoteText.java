@@ -65,7 +65,7 @@ public final class NoteText {
     private static Stream<String> texts(List<RunNote> notes, ShownMetrics shown) {
         return notes.stream()
                 .filter(note -> !SAID_ELSEWHERE.contains(note.kind()))
-                .map(note -> text(note, false, "", shown));
+                .map(note -> text(note, false, "", "", shown));
     }
 
     /**
@@ -73,8 +73,9 @@ public final class NoteText {
      *
      * @param varies whether other runs had a lower value
      * @param runs a phrase such as {@code " in 3 runs"}, or the empty string
+     * @param each the same for a count, which must not read as their sum: {@code " per run, in 3 runs"}
      */
-    static String text(RunNote note, boolean varies, String runs, ShownMetrics shown) {
+    static String text(RunNote note, boolean varies, String runs, String each, ShownMetrics shown) {
         String subject = note.subject();
         String upTo = varies ? "up to " : "";
         String value = NumberFormats.significant(note.value(), 2);
@@ -122,9 +123,9 @@ public final class NoteText {
                         + shown.remark(", which raises latency and utilization", P50, P99);
             case TRACE_CUT ->
                 "waiting for the cluster moved " + upTo + ReportNumbers.counted(count, "operation")
-                        + " of the trace past the end of the load" + runs;
+                        + " of the trace past the end of the load" + each;
             case FAULT_OUTSIDE_WINDOW ->
-                upTo + ReportNumbers.counted(count, "fault") + " began outside the measurement window" + runs
+                upTo + ReportNumbers.counted(count, "fault") + " began outside the measurement window" + each
                         + shown.remark(", so latency and throughput may omit the impact", P50, P99, THROUGHPUT);
             case CROSSED_LIMIT -> CrossedLimit.valueOf(subject).note(runs);
             case OVERLOAD ->
@@ -133,18 +134,18 @@ public final class NoteText {
                 "clients sent " + upTo + value
                         + " times as many messages per operation at the end as when this rate was served" + runs;
             case FULL_QUEUE ->
-                "a full NIC queue dropped " + upTo + ReportNumbers.counted(count, "message") + runs
+                "a full NIC queue dropped " + upTo + ReportNumbers.counted(count, "message") + each
                         + ", which only the protocol can resend; to buffer bursts, raise " + subject;
             case FULL_WINDOW ->
-                "a full TCP receive window dropped " + upTo + ReportNumbers.counted(count, "message") + runs
+                "a full TCP receive window dropped " + upTo + ReportNumbers.counted(count, "message") + each
                         + ": a node had 16 MiB of messages that had arrived and were unread";
-            case FULL_INBOX -> "a full inbox dropped " + upTo + ReportNumbers.counted(count, "message") + runs;
+            case FULL_INBOX -> "a full inbox dropped " + upTo + ReportNumbers.counted(count, "message") + each;
             case FEW_REQUESTS ->
-                (shown.hasAny(P99) ? "the p99 latency is the slowest of " : "the window has ")
+                (shown.hasAny(P99) ? "the p99 latency is the slowest of " : "the measurement window has ")
                         + (varies ? "at most " : "only ")
                         + ReportNumbers.counted(count, "request")
-                        + runs
-                        + shown.remark(", and throughput and costs per operation rest on as few", THROUGHPUT);
+                        + each
+                        + shown.remark(", and throughput and costs per operation are based on as few", THROUGHPUT);
             case SPLIT_OVERLAY ->
                 "the overlay ended in " + upTo + ReportNumbers.counted(count, "part") + runs
                         + ", and no check requires a broadcast to reach another part";
@@ -176,11 +177,11 @@ public final class NoteText {
             case HISTORY_ON_HEAP -> "checks on the heap";
             case TOO_SHORT, HIDDEN_OVERLOAD -> "too short";
             case WRITES_DOWN, WRITES_STILL_DOWN -> "writes down";
-            case UNSERVED -> "unserved";
+            case UNSERVED -> "unserved requests";
             case OPEN_OUTAGE -> "open outage";
             case STARTUP_IN_WINDOW, STARTUP_BACKLOG -> "start-up";
             case TRACE_CUT -> "trace cut";
-            case FAULT_OUTSIDE_WINDOW -> "unmeasured fault";
+            case FAULT_OUTSIDE_WINDOW -> "fault outside window";
             case CROSSED_LIMIT -> "limit crossed";
             case OVERLOAD, RETRY_STORM -> "overload";
             case FULL_QUEUE, FULL_WINDOW, FULL_INBOX -> "full queue";

@@ -21,25 +21,39 @@ public final class UndecidedText {
     /** Describes the undecided checks of one run: a line for each of the first parts of a check, and one for the rest. */
     public static List<String> lines(List<Undecided> checks) {
         List<String> lines = new ArrayList<>();
-        byCheck(checks).forEach((name, parts) -> {
+        bySubject(checks).forEach((subject, parts) -> {
             int shown = parts.size() > MAX_PARTS + 1 ? MAX_PARTS : parts.size();
-            parts.subList(0, shown).forEach(part -> lines.add(of(part)));
+            parts.subList(0, shown).forEach(part -> lines.add(subject + part.text()));
             if (shown < parts.size()) {
-                lines.add(name + " is undecided in " + ReportNumbers.counted(parts.size() - shown, "more case")
+                lines.add(subject + "undecided in " + ReportNumbers.counted(parts.size() - shown, "more case")
                         + ", which the JSON result lists");
             }
         });
         return lines;
     }
 
-    private static Map<String, List<Undecided>> byCheck(List<Undecided> checks) {
-        return checks.stream()
-                .collect(Collectors.groupingBy(Undecided::check, LinkedHashMap::new, Collectors.toList()));
+    /** Returns the parts of each check by the start of its line, such as {@code "progress is "}. Checks with one reason share a line. */
+    private static Map<String, List<Undecided>> bySubject(List<Undecided> checks) {
+        Map<List<Undecided>, List<String>> names = new LinkedHashMap<>();
+        checks.stream()
+                .collect(Collectors.groupingBy(Undecided::check, LinkedHashMap::new, Collectors.toList()))
+                .forEach((name, parts) -> {
+                    List<Undecided> stated = names.keySet().stream()
+                            .filter(earlier -> covers(earlier, parts))
+                            .findFirst()
+                            .orElse(parts);
+                    names.computeIfAbsent(stated, _ -> new ArrayList<>()).add(name);
+                });
+        Map<String, List<Undecided>> bySubject = new LinkedHashMap<>();
+        names.forEach((parts, all) -> bySubject.put(String.join(", ", all) + (all.size() == 1 ? " is " : " are "), parts));
+        return bySubject;
     }
 
-    /** Describes an undecided check and the reason in one line. */
-    static String of(Undecided check) {
-        return check.check() + " is " + check.text();
+    /** Only the first check of a run has the faults that exceed the fault model, after the reason that it shares with others. */
+    private static boolean covers(List<Undecided> earlier, List<Undecided> later) {
+        return earlier.size() == 1
+                && later.size() == 1
+                && (earlier.getFirst().text() + ";").startsWith(later.getFirst().text() + ";");
     }
 
     /** Summarizes the undecided checks of many runs: one line per check and reason, naming the first affected run. */
@@ -54,15 +68,15 @@ public final class UndecidedText {
          * @param run the label of the run, such as {@code seed 3}
          */
         public void add(String run, List<Undecided> checks) {
-            for (List<Undecided> parts : byCheck(checks).values()) {
+            bySubject(checks).forEach((subject, parts) -> {
                 Map<String, Undecided> byReason = new LinkedHashMap<>();
                 parts.forEach(part -> byReason.putIfAbsent(part.reason(), part));
                 byReason.values().stream().limit(MAX_PARTS).forEach(part -> {
-                    List<String> kind = List.of(part.check(), part.reason());
-                    first.putIfAbsent(kind, run + ": " + of(part));
+                    List<String> kind = List.of(subject, part.reason());
+                    first.putIfAbsent(kind, run + ": " + subject + part.text());
                     runs.merge(kind, 1, Integer::sum);
                 });
-            }
+            });
         }
 
         /** Returns the lines in order of first occurrence, and one that counts the undecided runs that were not added. */

@@ -48,6 +48,13 @@ class FrameNamesTest {
         assertThat(names.rows(List.of(label), List.of(value))).isEqualTo(line);
     }
 
+    @Test
+    void aPageNamesAnArmAsItsTablesDo() {
+        FrameNames names = new FrameNames(FrameNames.withArmsAsTyped(table("arm", "disk.fsync=5ms")));
+
+        assertThat(names.value("arm", "disk.fsync=5ms")).isEqualTo("disk.fsync=5ms");
+    }
+
     @ParameterizedTest
     @CsvSource({"protocol, raft", "arm, batched"})
     void theProtocolOrArmComesFirstAndSoSelectsTheColour(String label, String value) {

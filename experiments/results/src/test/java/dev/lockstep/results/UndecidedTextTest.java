@@ -21,8 +21,21 @@ class UndecidedTextTest {
         List<String> lines = UndecidedText.lines(
                 Stream.concat(GROUPS.stream(), Stream.of(other)).toList());
 
-        assertThat(lines).hasSize(7).endsWith(UndecidedText.of(other));
+        assertThat(lines).hasSize(7).endsWith(other.check() + " is " + other.text());
         assertThat(lines.get(5)).startsWith("progress is undecided in 1,995 more cases");
+    }
+
+    @Test
+    void checksWithOneReasonShareALine() {
+        List<Undecided> checks = List.of(
+                new Undecided("safety", "the run", 0, "too many are faulty; nodes 0 and 1"),
+                new Undecided("progress", "the run", 0, "too many"),
+                new Undecided("reads", "the run", 0, "too many are faulty"));
+
+        assertThat(UndecidedText.lines(checks))
+                .containsExactly(
+                        "safety, reads are undecided for the run: too many are faulty; nodes 0 and 1",
+                        "progress is undecided for the run: too many");
     }
 
     @Test

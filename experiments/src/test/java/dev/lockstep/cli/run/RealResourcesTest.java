@@ -308,7 +308,7 @@ class RealResourcesTest {
     void onlyARealCaseOfASuiteHasResources() throws IOException {
         assertThat(execute(2, "bench", "--suite", suite(false))).contains("real: true");
         assertThat(execute(1, "bench", "--seeds=1", "--suite", suite(true)))
-                .containsPattern("MISSED +resources.live_heap_max_mib +[\\d.,]+ of under 1")
+                .containsPattern("MISSED +resources.live_heap_max_mib +[\\d.,]+ +under 1")
                 .doesNotContain("0.00 s of CPU");
     }
 

@@ -56,8 +56,8 @@ class BenchCommandTest {
         assertThat(output.out)
                 .containsPattern("^2 cases: echo, 3 nodes, .*seeds 1..2\n1 of 2 cases MISSED")
                 .containsSubsequence("impossible", "quick-echo")
-                .containsPattern(" quick-echo +acceptable +latency.p99 +1\\.1\\d* ms of under 1 us +1 s +2 s ")
-                .containsPattern(" impossible +MISSED +latency.p99 +1\\.1\\d* ms of under 1 us +2 us +3 us ")
+                .containsPattern(" quick-echo +acceptable +latency.p99 +1\\.1\\d* ms +under 1 us +1 s +2 s ")
+                .containsPattern(" impossible +MISSED +latency.p99 +1\\.1\\d* ms +under 1 us +2 us +3 us ")
                 .contains("grades       0 target, 1 acceptable, 0 critical, 1 MISSED")
                 .contains("4 of 4 runs");
         assertThat(execute("bench", "--suite", suite, "--case", "quick-echo").exitCode)

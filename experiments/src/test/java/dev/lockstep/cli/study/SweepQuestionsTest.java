@@ -299,7 +299,7 @@ class SweepQuestionsTest {
                 .containsPattern("1300ms.* is not on the front: .* has a value in [1-5] of 6 runs")
                 .doesNotContain("possibly")
                 .containsPattern("3s .* yes")
-                .contains("p99 whole run latency (ms)", "batches has no registered direction");
+                .contains("p99 latency, whole run (ms)", "batches has no registered direction");
     }
 
     @Test

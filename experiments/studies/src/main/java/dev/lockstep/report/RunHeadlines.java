@@ -1,5 +1,6 @@
 package dev.lockstep.report;
 
+import dev.lockstep.scenario.WindowResult;
 import com.google.common.collect.Lists;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.measure.Availability;
@@ -59,11 +60,13 @@ public final class RunHeadlines {
         MeasuredRun measured = new MeasuredRun(result);
         OperationCounts counts = measured.requests().operations();
         LatencySummary latency = measured.requests().latency();
+        WindowResult window = result.window();
         List<Headlines.Item> items = new ArrayList<>();
         items.add(new Headlines.Item(
                 "throughput",
                 number(measured.requests().operationsPerSecond()) + " op/s",
-                ReportNumbers.integer(counts.succeeded()) + " of " + ReportNumbers.integer(counts.invoked()) + " ok"));
+                ReportNumbers.integer(counts.succeeded()) + " of " + ReportNumbers.integer(counts.invoked()) + " ok"
+                        + (window == null || window.wholeRun() ? "" : " in the measurement window")));
         if (latency.count() == 0) {
             items.add(new Headlines.Item("latency", ReportNumbers.NONE, "not measured"));
         } else {

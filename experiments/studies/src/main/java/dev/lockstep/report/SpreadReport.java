@@ -1,5 +1,6 @@
 package dev.lockstep.report;
 
+import dev.lockstep.page.Prose;
 import dev.lockstep.metric.MetricLabel;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.page.Block;
@@ -30,6 +31,9 @@ final class SpreadReport {
 
     /** The smallest rise of the curve that gets a point, in percent. */
     private static final double MIN_RISE = 0.25;
+
+    private static final String WITHOUT_ORIGIN = "The chart of nodes reached leaves out the origin of each item,"
+            + " so it can end below the delivery ratio or reliability, which count the origin.";
 
     private SpreadReport() {}
 
@@ -97,7 +101,7 @@ final class SpreadReport {
                         "Nodes reached",
                         ChartAxis.linear("age of an item", "s"),
                         ChartAxis.linear("nodes reached", "%"),
-                        series));
+                        series), new Prose(WITHOUT_ORIGIN));
     }
 
     /** The curve ends at the last delivery, so that one missed node does not stretch it to the length of the run. */

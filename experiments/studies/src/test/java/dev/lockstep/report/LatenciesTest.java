@@ -108,9 +108,9 @@ class LatenciesTest {
         Query query = Query.of(
                 raft(OPEN + "window: {from: 4s}\nfaults: [{crash: {node: 0, at: 10ms, restartAfter: 10ms}}]"), 1);
 
-        assertThat(query.latencies().means().toString()).contains("unmeasured fault");
+        assertThat(query.latencies().means().toString()).contains("fault outside window");
         assertThat(query.every(ofSeconds(1)).table(Metrics.THROUGHPUT).means().toString())
-                .doesNotContain("unmeasured fault");
+                .doesNotContain("fault outside window");
     }
 
     @Test

@@ -39,7 +39,7 @@ class SpreadReportTest {
     void aStoreShowsLossesOnlyIfItHasAny() {
         assertThat(summary(run(STORE)))
                 .contains("stale read", "traffic", "latency")
-                .doesNotContain("lost writes", "resurrected", "different maps");
+                .doesNotContain("lost writes", "resurrected", "distinct states");
         assertThat(
                         summary(
                                 run(
@@ -56,11 +56,11 @@ class SpreadReportTest {
     void aStoreShowsItsDivergenceUnlessItEndsUnderLoad() {
         String split = "protocol: gossip, nodes: 3, duration: 10s, faults: [isolate: {node: 0, at: 0s}], ";
         assertThat(summary(run(split + "clients: 0, options: {seeding: {keys: 2, newer: 1}}")))
-                .containsPattern("different maps.* 2");
+                .containsPattern("distinct states.* 2");
         for (int stop : List.of(3, 10)) {
             Scenario scenario = scenario(split + "workload: {openLoop: {rate: 20, stop: " + stop + "s}}");
             assertThat(SpreadReport.items(Runner.run(scenario, 1), MetricRegistry.of(scenario), scenario))
-                    .filteredOn(item -> item.label().startsWith("different maps"))
+                    .filteredOn(item -> item.label().startsWith("distinct states"))
                     .hasSize(stop < 10 ? 1 : 0);
         }
     }

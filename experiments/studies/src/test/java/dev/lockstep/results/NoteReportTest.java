@@ -66,7 +66,7 @@ class NoteReportTest {
         assertThat(new NoteReport(few).notes(ShownMetrics.ALL))
                 .singleElement()
                 .asString()
-                .matches("note: the p99 latency is the slowest of only \\d+ requests .*throughput.* rest on as few");
+                .matches("note: the p99 latency is the slowest of only \\d+ requests .*throughput.* are based on as few");
         assertThat(few.notes().get(0).values().getMax()).isBetween(6.0, 14.0);
         assertThat(counts(load.formatted(40)).notes()).isEmpty();
     }

@@ -100,7 +100,7 @@ public final class FaultyReplicas {
                 check,
                 "the rest of the run",
                 0,
-                "more than f = " + quorums.faulty() + " replicas " + cause + ", which is outside PBFT's fault model"));
+                "more than f = " + quorums.faulty() + " replicas " + cause));
     }
 
     /** Describes the faulty replicas and the limit f, for use in a violation message. */

@@ -92,6 +92,7 @@ final class SweepExport implements SweepSink {
         try (exports;
                 export.ordered) {
             exports.begin(plan.cells().stream().map(Cell::scenario).toList(), plan.runs(), export.parameters, measures);
+            exports.awaitWith(() -> export.addAllBut(0));
             Outcome outcome =
                     CommandEntryPoint.run(task.preparing(export::prepare).notifying(export), session);
             export.addAllBut(0);

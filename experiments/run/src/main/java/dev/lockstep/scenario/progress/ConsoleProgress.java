@@ -281,7 +281,7 @@ public final class ConsoleProgress implements ProgressListener, AutoCloseable {
             hasNamedCost = true;
             RunCost.drivers(scenarios, plannedRuns)
                     .ifPresent(drivers ->
-                            printAbove(() -> out.println("lockstep: " + task + ": the cost grows with " + drivers)));
+                            printAbove(() -> out.println("lockstep: " + task + ": to finish sooner, reduce " + drivers)));
         }
     }
 

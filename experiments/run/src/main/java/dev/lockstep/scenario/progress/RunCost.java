@@ -65,7 +65,7 @@ public final class RunCost {
     }
 
     /**
-     * Names the settings that multiply the work most, compared with ten runs of a default scenario.
+     * Names the settings to reduce: those that multiply the work most, compared with ten runs of a default scenario.
      *
      * @param scenarios at least one; the most expensive is examined
      * @param runs their total number, or 0 if it is not known
@@ -73,23 +73,24 @@ public final class RunCost {
     static Optional<String> drivers(List<Scenario> scenarios, long runs) {
         Scenario scenario = Collections.max(scenarios, Comparator.comparingDouble(RunCost::of));
         double rate = rate(scenario);
+        double times = rate / defaultRate(scenario);
+        // a closed loop runs as fast as it can, and fewer clients would change the question, so it can only be shortened
+        boolean isClosed = scenario.workload() instanceof ClosedLoop;
         Factor duration = new Factor(
-                "duration=" + DurationText.format(scenario.duration()), seconds(scenario.duration()) / USUAL_SECONDS);
+                "duration (now " + DurationText.format(scenario.duration()) + ")",
+                seconds(scenario.duration()) / USUAL_SECONDS * (isClosed && runs > 0 ? Math.max(1, times) : 1));
         List<Factor> factors = new ArrayList<>(List.of(
                 duration,
                 new Factor(
-                        "nodes=" + scenario.nodes(),
+                        "nodes (now " + scenario.nodes() + ")",
                         perSecond(scenario, scenario.nodes(), scenario.groups(), rate)
                                 / perSecond(scenario, USUAL_NODES, 1, rate)),
-                new Factor(NumberFormats.counted(runs, "run"), (double) runs / USUAL_RUNS)));
-        double times = rate / defaultRate(scenario);
+                new Factor("the number of runs (now " + NumberFormats.integer(runs) + ")", (double) runs / USUAL_RUNS)));
         if (scenario.workload() instanceof OpenLoop open) {
-            String value = open.rate() instanceof Rate.Steady ? "=" + DefaultRate.text(rate) : "";
+            String value = open.rate() instanceof Rate.Steady ? "now " + DefaultRate.text(rate) + "; " : "";
             String usual = DefaultRate.text(defaultRate(scenario));
-            factors.add(new Factor("workload.openLoop.rate" + value + " (default at this size: " + usual + ")", times));
-        } else if (scenario.workload() instanceof ClosedLoop) {
-            factors.add(new Factor("workload.closedLoop with clients=" + scenario.clients(), times));
-        } else {
+            factors.add(new Factor("workload.openLoop.rate (" + value + "default at this size: " + usual + ")", times));
+        } else if (!isClosed) {
             factors.add(new Factor("the rates in workload", times));
         }
         String named = factors.stream()
@@ -97,7 +98,7 @@ public final class RunCost {
                 .sorted(Comparator.comparingDouble(Factor::times).reversed())
                 .limit(MAX_NAMED)
                 .map(Factor::setting)
-                .collect(Collectors.joining(" and "));
+                .collect(Collectors.joining(" or "));
         if (named.isEmpty()) {
             // a search or a scorecard chooses the length of its runs itself, and a short duration explains nothing
             return runs == 0 || duration.times < 1 ? Optional.empty() : Optional.of(duration.setting);

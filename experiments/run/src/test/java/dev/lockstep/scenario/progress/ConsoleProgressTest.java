@@ -167,13 +167,13 @@ class ConsoleProgressTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "protocol: raft, duration: 1h | 1 | duration=1h",
-                "protocol: raft, nodes: 1000 | 20 | nodes=1000",
-                "protocol: raft | 500 | 500 runs",
-                "protocol: raft | 1 | duration=1m",
-                "protocol: raft, workload: {openLoop: {rate: 50000}} | 1 | workload.openLoop.rate=50000 (default at this size: 1000)",
-                "protocol: pbft, nodes: 100, duration: 10m | 1 | nodes=100 and duration=10m",
-                "protocol: raft, clients: 64, workload: {closedLoop: {}} | 1 | workload.closedLoop with clients=64"
+                "protocol: raft, duration: 1h | 1 | duration (now 1h)",
+                "protocol: raft, nodes: 1000 | 20 | nodes (now 1000)",
+                "protocol: raft | 500 | the number of runs (now 500)",
+                "protocol: raft | 1 | duration (now 1m)",
+                "protocol: raft, workload: {openLoop: {rate: 50000}} | 1 | workload.openLoop.rate (now 50000; default at this size: 1000)",
+                "protocol: pbft, nodes: 100, duration: 10m | 1 | nodes (now 100) or duration (now 10m)",
+                "protocol: raft, clients: 64, workload: {closedLoop: {}}, duration: 20s | 1 | duration (now 20s)"
             })
     void longWorkNamesWhatDrivesItsCostOnce(String fields, long runs, String drivers) {
         ConsoleProgress progress =
@@ -184,7 +184,7 @@ class ConsoleProgressTest {
 
         assertThat(lines())
                 .filteredOn(line -> !line.endsWith("left"))
-                .containsExactly("lockstep: sweep: the cost grows with " + drivers);
+                .containsExactly("lockstep: sweep: to finish sooner, reduce " + drivers);
     }
 
     @Test

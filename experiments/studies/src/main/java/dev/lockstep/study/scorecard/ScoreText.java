@@ -1,5 +1,6 @@
 package dev.lockstep.study.scorecard;
 
+import java.util.List;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.page.Tone;
 import dev.lockstep.results.Frame;
@@ -32,7 +33,17 @@ final class ScoreText {
     }
 
     static String meanOnly(Score score, String unit) {
-        return text(score, estimate -> EstimateText.meanOnly(estimate, 1) + unit);
+        return text(score, estimate -> EstimateText.among(List.of()).meanOnly(estimate) + unit);
+    }
+
+    /** Like {@link #meanOnly(Score)}, with the digits that keep it in order among the scores of its row. */
+    static String meanAmong(Score score, List<Score> row) {
+        List<Estimate> means = row.stream()
+                .map(ScoreText::value)
+                .filter(Estimate.class::isInstance)
+                .map(Estimate.class::cast)
+                .toList();
+        return text(score, EstimateText.among(means)::meanOnly);
     }
 
     /** Formats a ratio and its interval. A lower limit above 1 gets as many digits as it takes to show that. */

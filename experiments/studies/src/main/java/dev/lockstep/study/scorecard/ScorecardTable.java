@@ -125,7 +125,9 @@ final class ScorecardTable {
             shown.add(column.score(criterion));
             all.addAll(column.caveats(criterion));
         }
-        row(marked(label, all), column -> ScoreText.meanOnly(column.score(criterion)));
+        List<Score> scores =
+                result.columns().stream().map(column -> column.score(criterion)).toList();
+        row(marked(label, all), column -> ScoreText.meanAmong(column.score(criterion), scores));
     }
 
     /** Adds caveats to the footnotes, and returns a label with their marks. */

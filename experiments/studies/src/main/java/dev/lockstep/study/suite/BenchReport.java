@@ -147,10 +147,11 @@ public record BenchReport(BenchSuite suite, SweepResult result, BenchGrades grad
                                 row -> row.figure.map(GradedFigure::measure).orElse(""))
                         .text(
                                 "measured",
-                                "measured vs. target",
+                                "measured",
                                 row -> row.figure
                                         .map(GradedFigure::text)
                                         .orElse(grades.hasFailedCheck(row.index) ? "a check failed" : "no bounds"))
+                        .text("target", "target", row -> bound(row, Grade.TARGET))
                         .text("acceptable", "acceptable", row -> bound(row, Grade.ACCEPTABLE))
                         .text("critical", "critical", row -> bound(row, Grade.CRITICAL))
                         .verdict(row -> verdict(row.index))

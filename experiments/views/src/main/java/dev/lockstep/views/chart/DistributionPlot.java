@@ -1,5 +1,6 @@
 package dev.lockstep.views.chart;
 
+import java.util.Comparator;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.page.Chart;
@@ -31,6 +32,7 @@ public final class DistributionPlot {
     private static final double ERROR_OF_TAIL = 0.01;
     private static final double FINE_CURVES = 4;
     private static final double MAX_COARSENESS = 10;
+    private static final int MAX_CAPTIONS = 3;
 
     private DistributionPlot() {}
 
@@ -91,14 +93,15 @@ public final class DistributionPlot {
         FrameNames names = new FrameNames(table);
         List<Series> series = new ArrayList<>();
         List<String> notes = new ArrayList<>();
-        List<String> bounds = new ArrayList<>();
+        List<Shortfall> bounds = new ArrayList<>();
         groups.forEach((key, rows) -> x.metrics().forEach(metric -> {
             String name = x.lineName(names.rows(table.without(POOLED, table.labels()), key), metric);
             Sample sample = samples.containsKey(key) ? samples.get(key) : Sample.of(rows, table.columnOf(metric));
             series.add(new Series(name, Form.STEP, steps(sample, coarseness)));
-            if (sample.exact() < sample.all()) {
-                (sample.lowerBounds > 0 ? bounds : notes)
-                        .add(name + " ends below 1: " + missing(sample.lowerBounds, sample.absent, sample.all(), noun));
+            if (sample.lowerBounds > 0) {
+                bounds.add(new Shortfall(name, sample));
+            } else if (sample.absent > 0) {
+                notes.add(new Shortfall(name, sample).text(noun));
             }
         }));
         ChartAxis axis = x.axis();
@@ -106,7 +109,33 @@ public final class DistributionPlot {
         ChartAxis fraction = ChartAxis.linear("cumulative fraction of " + NumberFormats.plural(noun), "")
                 .withTicks(List.of(0, 1));
         notes.addAll(DeadlineText.legend(table, x.metrics()));
-        return new DataCharts.Plot(Chart.of(axis.name(), axis, fraction, series), PlotNotes.of(table, bounds, notes));
+        return new DataCharts.Plot(Chart.of(axis.name(), axis, fraction, series), PlotNotes.of(table, captions(bounds, noun), notes));
+    }
+
+    /** A curve that ends below 1. */
+    private record Shortfall(String name, Sample sample) {
+
+        double fraction() {
+            return 1 - (double) sample.exact() / sample.all();
+        }
+
+        String text(String noun) {
+            return name + " ends below 1: " + missing(sample.lowerBounds, sample.absent, sample.all(), noun);
+        }
+    }
+
+    /** Returns a caption for each curve, or if they are many, for the lowest and for all others. */
+    private static List<String> captions(List<Shortfall> curves, String noun) {
+        if (curves.size() <= MAX_CAPTIONS) {
+            return curves.stream().map(curve -> curve.text(noun)).toList();
+        }
+        List<Shortfall> lowestFirst = curves.stream()
+                .sorted(Comparator.comparingDouble(Shortfall::fraction).reversed())
+                .toList();
+        return List.of(
+                lowestFirst.getFirst().text(noun),
+                NumberFormats.counted(curves.size() - 1, "more curve") + " end below 1 for the same reason, by up to "
+                        + NumberFormats.significant(100 * lowestFirst.get(1).fraction(), 2) + " %.");
     }
 
     /** Returns a note for each curve that has values at or below 0 on a logarithmic x axis. */
@@ -158,7 +187,13 @@ public final class DistributionPlot {
     private static String missing(long bounds, long absent, long all, String noun) {
         List<String> parts = new ArrayList<>();
         if (bounds > 0) {
-            parts.add("only a lower bound in " + NumberFormats.countedOf(bounds, all, noun));
+            String some = NumberFormats.countedOf(bounds, all, noun);
+            parts.add(
+                    switch (noun) {
+                        case "delivery" -> some + " never happened";
+                        case Frame.REQUEST -> some + " went unanswered or failed";
+                        default -> "only a lower bound in " + some;
+                    });
         }
         if (absent > 0) {
             parts.add("no value in " + NumberFormats.countedOf(absent, all, noun));

@@ -1,5 +1,6 @@
 package dev.lockstep.views.chart;
 
+import dev.lockstep.results.FrameNames;
 import com.google.common.collect.Lists;
 import dev.lockstep.metric.MetricLabel;
 import dev.lockstep.node.Internal;
@@ -38,7 +39,10 @@ public final class TableCharts {
     /** Returns the charts in one grid. */
     public static List<Block> of(NamedTable table) {
         List<Block> charts = new ArrayList<>();
-        Frame means = table.plots().isEmpty() ? table.frame() : table.frame().means();
+        if (table.plots().isEmpty()) {
+            return charts;
+        }
+        Frame means = FrameNames.withArmsAsTyped(table.frame().means());
         for (NamedTable.Plot plot : table.plots()) {
             Frame rows = plot.kind() == NamedTable.Kind.DISTRIBUTION ? table.frame() : means;
             List<Metric> metrics = plot.metrics().stream()

@@ -61,9 +61,9 @@ function assignStyles(charts) {
     });
   });
   const ofSeries = charts.map((chart) => chart.series.map((series) => series.key));
-  // labelled bars have the colours of their names if another chart has a series of one of them
+  // labelled bars have the colours of their names if another chart has a series of one of them, unless their own legend shows one colour
   const ofBars = charts.map((chart) => {
-    const isOneSet = isHorizontal(chart) && chart.series.length === 1 && chart.series[0].form === "BARS";
+    const isOneSet = isHorizontal(chart) && chart.series.length === 1 && chart.series[0].form === "BARS" && !namesOwnSeries(chart);
     const keys = isOneSet ? chart.y.categories.map((name) => nameParts(name).key) : [];
     return keys.some((key) => ofSeries.flat().includes(key)) ? keys : [];
   });
