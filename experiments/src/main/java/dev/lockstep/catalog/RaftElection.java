@@ -106,8 +106,8 @@ public final class RaftElection implements CatalogEntry {
             session.out()
                     .println(String.format(
                             Locale.ROOT,
-                            "no leader was elected in %,d of %,d trials",
-                            trials.undecided(),
+                            "a leader was elected in %,d of %,d trials",
+                            trials.results().size() - trials.undecided(),
                             trials.results().size()));
         }
     }

@@ -307,14 +307,40 @@ class ExportTest {
     }
 
     @Test
+    void thePageOfARunHasTheTableOfByAndItsFigureCountsMissedDeliveries() throws IOException {
+        Files.writeString(
+                directory.resolve("rumor.yaml"),
+                "{protocol: rumor, nodes: 10, duration: 30s, workload: {rate: 3}, faults: [isolate: {node: 9, at: 0s}]}");
+
+        execute(0, "run ~rumor.yaml --by node --plot ~cdf.html:cdf=delivery --report ~page.md");
+
+        assertThat(directory.resolve("page.md")).content().contains("## By node", "leaves out the origin");
+        assertThat(directory.resolve("cdf.html"))
+                .content()
+                .containsPattern("node 9 ends below 1: (\\d+) of \\1 deliveries never happened")
+                .contains("9 more curves end below 1")
+                .doesNotContain("node 0 ends below 1");
+    }
+
+    @Test
+    void thePageOfARunSaysThatItCountsOnlyTheMeasurementWindow() {
+        execute(0, "run ~s.yaml --report ~page.md");
+
+        assertThat(directory.resolve("page.md")).content().containsPattern("\\d+ of \\d+ ok in the measurement window");
+    }
+
+    @Test
     void byPrintsATableAndSplitsTheExportsAndFigures() throws IOException {
         String text = execute(
                 0,
                 SWEEP + " --by role," + ExportTest.class.getName() + ".PARITY --export table=~table.csv"
                         + " --export traffic=~traffic.csv --export utilization=~use.csv --plot ~bytes.html:x=nodes,y=bytes"
-                        + " --plot ~cdf.html:cdf=latency");
+                        + " --plot ~cdf.html:cdf=latency --report ~page.md");
 
         assertThat(text).containsPattern("5 +leader +(even|odd) ");
+        assertThat(directory.resolve("page.md"))
+                .content()
+                .containsPattern("(?s)## By role and parity.*\\| 5 \\| leader \\| (even|odd) \\|");
         assertThat(lines("traffic.csv").getFirst()).isEqualTo("nodes,role,parity,seed,kind,messages,bytes");
         assertThat(sum("traffic.csv", "bytes")).isPositive().isEqualTo(sum("table.csv", "bytes"));
         assertThat(column("use.csv", "role")).contains("leader", "follower");

@@ -48,7 +48,7 @@ class TablesBesideTest {
                         "the measurements have values without a unit: assuming round-trip times in milliseconds",
                         "the measurements have no round-trip time within berlin, madrid: assuming 1 ms",
                         "1 of 3 operations of the trace are not invoked: they come after the end, at 3s",
-                        "the load is too short for a measurement window, which takes until 4s, so the metrics include the start-up");
+                        "the load is too short for a measurement window, so the metrics include the start-up; let it last until 4s");
         assertThat(execute("run", folder + "/s.yaml").out)
                 .containsOnlyOnce("note: 1 of 3 operations of the trace are not invoked");
     }

@@ -121,7 +121,7 @@ class ResultTablesTest {
         assertThat(overloaded.verdict()).isEqualTo("crossed threshold");
         List<String> marks = Splitter.on(", ").splitToList(overloaded.caveat());
         assertThat(marks).contains("unserved requests", "overload");
-        String inSummary = marks.get(0) + " +" + (marks.size() - 1);
+        String inSummary = marks.get(0) + " and " + (marks.size() - 1) + " more";
         assertThat(result.toString().lines())
                 .anyMatch(
                         line -> line.strip().startsWith("400 ") && line.strip().endsWith(inSummary));

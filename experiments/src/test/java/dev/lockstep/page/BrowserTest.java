@@ -120,6 +120,21 @@ class BrowserTest {
     }
 
     @Test
+    void barsWithOneLegendEntryHaveOneColour() throws IOException, InterruptedException {
+        Chart bars = Chart.of(
+                "difference",
+                ChartAxis.linear("difference", "%"),
+                new ChartAxis("metric", "", Scale.LINEAR, List.of("availability", "latency")),
+                List.of(new Series("slow disk", Form.BARS, List.of(Point.of(1, 0), Point.of(2, 1)))));
+        Section charts = Section.of("Charts", bars, lines("availability"));
+        Browser reader = open(written(new Page("Colours", "", List.of(charts))), 1280, false);
+
+        String fills = "new Set([...document.querySelector('.plot').querySelectorAll('path')]"
+                + ".map(path => path.getAttribute('fill')).filter(fill => PALETTES.light.includes(fill))).size";
+        assertThat(reader.evaluate(fills).asInt(0)).isEqualTo(1);
+    }
+
+    @Test
     void aLogarithmicAxisIsLabelledOneTwoFive() throws IOException, InterruptedException {
         Browser reader = open(written(new Page("Ticks", "", List.of(Section.of("Chart", lines("raft"))))), 1280, false);
 

@@ -45,7 +45,8 @@ public record GradedFigure(
     private static GradedFigure graded(Map<Grade, BoundedFigure> row) {
         BoundedFigure best = row.values().iterator().next();
         Map<Grade, String> bounds = new EnumMap<>(Grade.class);
-        row.forEach((grade, metric) -> bounds.put(grade, (bounds.isEmpty() ? metric.relation() + " " : "") + metric.boundText()));
+        row.forEach((grade, metric) ->
+                bounds.put(grade, (bounds.isEmpty() ? metric.relation() + " " : "") + metric.boundText()));
         return new GradedFigure(
                 best.measure(),
                 best.value(),

@@ -1,12 +1,12 @@
 package dev.lockstep.sweep;
 
-import java.util.Map;
-import java.util.HashMap;
-import java.util.Comparator;
-import java.util.Collection;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.node.Internal;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.DoubleFunction;
 import java.util.stream.Stream;

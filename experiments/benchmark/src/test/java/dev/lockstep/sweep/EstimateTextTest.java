@@ -2,9 +2,9 @@ package dev.lockstep.sweep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.SplittableRandom;
-import java.util.List;
 import dev.lockstep.comparison.Numbers;
+import java.util.List;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 class EstimateTextTest {
@@ -51,7 +51,9 @@ class EstimateTextTest {
                     .mapToObj(mean -> estimate(mean, StrictMath.pow(10, random.nextDouble(-2, 2))))
                     .toList();
 
-            assertThat(ascending.stream().map(EstimateText.among(ascending)::meanOnly).map(Double::valueOf))
+            assertThat(ascending.stream()
+                            .map(EstimateText.among(ascending)::meanOnly)
+                            .map(Double::valueOf))
                     .isSorted();
         }
     }

@@ -1,6 +1,5 @@
 package dev.lockstep.cli;
 
-import dev.lockstep.results.Outcome;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.experiment.DataTable;
@@ -13,6 +12,7 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.results.Frame;
 import dev.lockstep.results.FrameText;
+import dev.lockstep.results.Outcome;
 import dev.lockstep.scenario.MetricSelection;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.RunResult;
@@ -289,9 +289,8 @@ public final class Exports implements AutoCloseable {
         List<String> groups = new ArrayList<>(List.of("node", "kind"));
         groups.addAll(parts.labelNames());
         for (Frame rows : parts()) {
-            String heading = rows.labels().stream()
-                    .filter(groups::contains)
-                    .collect(Collectors.joining(" and ", "By ", ""));
+            String heading =
+                    rows.labels().stream().filter(groups::contains).collect(Collectors.joining(" and ", "By ", ""));
             outcome.detail(heading, heading, rows.means());
         }
     }

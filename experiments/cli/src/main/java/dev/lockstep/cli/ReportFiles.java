@@ -1,6 +1,5 @@
 package dev.lockstep.cli;
 
-import java.util.function.Consumer;
 import com.google.common.base.Suppliers;
 import dev.lockstep.check.FailedCode;
 import dev.lockstep.data.HeapLimit;
@@ -30,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.CancellationException;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;

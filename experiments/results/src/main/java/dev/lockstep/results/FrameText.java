@@ -1,6 +1,5 @@
 package dev.lockstep.results;
 
-import java.util.stream.IntStream;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.metric.MetricLabel;
 import dev.lockstep.metric.Metrics;
@@ -20,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 

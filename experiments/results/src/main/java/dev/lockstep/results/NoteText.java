@@ -98,8 +98,8 @@ public final class NoteText {
                 "the checks' history added to the live heap and the GC pauses" + runs
                         + ", because the temporary directory is too small or unwritable; set java.io.tmpdir";
             case TOO_SHORT ->
-                "the load is too short for a measurement window, which takes until " + upTo + count + "s" + runs
-                        + ", so the metrics include the start-up";
+                "the load is too short for a measurement window" + runs
+                        + ", so the metrics include the start-up; let it last until " + count + "s";
             case HIDDEN_OVERLOAD ->
                 "the runs are too short to detect a backlog of " + upTo + Math.round(100 * note.value())
                         + " % of the requests at this capacity" + runs;

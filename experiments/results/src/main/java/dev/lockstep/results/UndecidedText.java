@@ -45,7 +45,8 @@ public final class UndecidedText {
                     names.computeIfAbsent(stated, _ -> new ArrayList<>()).add(name);
                 });
         Map<String, List<Undecided>> bySubject = new LinkedHashMap<>();
-        names.forEach((parts, all) -> bySubject.put(String.join(", ", all) + (all.size() == 1 ? " is " : " are "), parts));
+        names.forEach(
+                (parts, all) -> bySubject.put(String.join(", ", all) + (all.size() == 1 ? " is " : " are "), parts));
         return bySubject;
     }
 

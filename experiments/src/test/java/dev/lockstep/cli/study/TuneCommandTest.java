@@ -172,7 +172,7 @@ class TuneCommandTest {
                 run("tune", "--maximize", "throughput", "--set", "options={}", BATCH, WINDOW, "--seeds", "1..3");
         assertThat(output.exitCode).isZero();
         assertThat(output.out)
-                .containsPattern("no gain: of \\d+ other settings none gains 5 % or more with statistical significance")
+                .containsPattern("no gain: tried \\d+ other settings, and found no significant gain of 5 % or more")
                 .doesNotContain("--set");
     }
 

@@ -1,6 +1,5 @@
 package dev.lockstep.report;
 
-import dev.lockstep.scenario.WindowResult;
 import com.google.common.collect.Lists;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.measure.Availability;
@@ -18,6 +17,7 @@ import dev.lockstep.protocol.Metric;
 import dev.lockstep.results.ReportNumbers;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.WindowResult;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

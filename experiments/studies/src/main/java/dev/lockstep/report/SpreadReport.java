@@ -1,6 +1,5 @@
 package dev.lockstep.report;
 
-import dev.lockstep.page.Prose;
 import dev.lockstep.metric.MetricLabel;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.page.Block;
@@ -9,6 +8,7 @@ import dev.lockstep.page.ChartAxis;
 import dev.lockstep.page.Form;
 import dev.lockstep.page.Headlines;
 import dev.lockstep.page.Point;
+import dev.lockstep.page.Prose;
 import dev.lockstep.page.Series;
 import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.protocol.Metric;
@@ -97,11 +97,13 @@ final class SpreadReport {
         }
         return series.isEmpty()
                 ? List.of()
-                : List.of(Chart.of(
-                        "Nodes reached",
-                        ChartAxis.linear("age of an item", "s"),
-                        ChartAxis.linear("nodes reached", "%"),
-                        series), new Prose(WITHOUT_ORIGIN));
+                : List.of(
+                        Chart.of(
+                                "Nodes reached",
+                                ChartAxis.linear("age of an item", "s"),
+                                ChartAxis.linear("nodes reached", "%"),
+                                series),
+                        new Prose(WITHOUT_ORIGIN));
     }
 
     /** The curve ends at the last delivery, so that one missed node does not stretch it to the length of the run. */

@@ -66,7 +66,8 @@ class NoteReportTest {
         assertThat(new NoteReport(few).notes(ShownMetrics.ALL))
                 .singleElement()
                 .asString()
-                .matches("note: the p99 latency is the slowest of only \\d+ requests .*throughput.* are based on as few");
+                .matches(
+                        "note: the p99 latency is the slowest of only \\d+ requests .*throughput.* are based on as few");
         assertThat(few.notes().get(0).values().getMax()).isBetween(6.0, 14.0);
         assertThat(counts(load.formatted(40)).notes()).isEmpty();
     }
@@ -77,7 +78,7 @@ class NoteReportTest {
                 + " workload: {openLoop: {rate: 100}}");
 
         assertThat(new NoteReport(counts).notes(ShownMetrics.ALL))
-                .anyMatch(note -> note.contains("too short for a measurement window, which takes until 25s"))
+                .anyMatch(note -> note.matches(".*too short for a measurement window.* let it last until 25s"))
                 .anyMatch(note -> note.matches(".*a backlog from the start-up .* latency and utilization"));
     }
 

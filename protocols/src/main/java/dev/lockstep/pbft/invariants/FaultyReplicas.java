@@ -97,10 +97,7 @@ public final class FaultyReplicas {
         }
         String cause = tooManyLostState() ? "lost their state" : "were faulty at once";
         return List.of(new Undecided(
-                check,
-                "the rest of the run",
-                0,
-                "more than f = " + quorums.faulty() + " replicas " + cause));
+                check, "the rest of the run", 0, "more than f = " + quorums.faulty() + " replicas " + cause));
     }
 
     /** Describes the faulty replicas and the limit f, for use in a violation message. */

@@ -280,8 +280,8 @@ public final class ConsoleProgress implements ProgressListener, AutoCloseable {
         if (!hasNamedCost && !scenarios.isEmpty()) {
             hasNamedCost = true;
             RunCost.drivers(scenarios, plannedRuns)
-                    .ifPresent(drivers ->
-                            printAbove(() -> out.println("lockstep: " + task + ": to finish sooner, reduce " + drivers)));
+                    .ifPresent(drivers -> printAbove(
+                            () -> out.println("lockstep: " + task + ": to finish sooner, reduce " + drivers)));
         }
     }
 

@@ -74,7 +74,8 @@ public final class RunCost {
         Scenario scenario = Collections.max(scenarios, Comparator.comparingDouble(RunCost::of));
         double rate = rate(scenario);
         double times = rate / defaultRate(scenario);
-        // a closed loop runs as fast as it can, and fewer clients would change the question, so it can only be shortened
+        // a closed loop runs as fast as it can, and fewer clients would change the question, so it can only be
+        // shortened
         boolean isClosed = scenario.workload() instanceof ClosedLoop;
         Factor duration = new Factor(
                 "duration (now " + DurationText.format(scenario.duration()) + ")",
@@ -85,7 +86,8 @@ public final class RunCost {
                         "nodes (now " + scenario.nodes() + ")",
                         perSecond(scenario, scenario.nodes(), scenario.groups(), rate)
                                 / perSecond(scenario, USUAL_NODES, 1, rate)),
-                new Factor("the number of runs (now " + NumberFormats.integer(runs) + ")", (double) runs / USUAL_RUNS)));
+                new Factor(
+                        "the number of runs (now " + NumberFormats.integer(runs) + ")", (double) runs / USUAL_RUNS)));
         if (scenario.workload() instanceof OpenLoop open) {
             String value = open.rate() instanceof Rate.Steady ? "now " + DefaultRate.text(rate) + "; " : "";
             String usual = DefaultRate.text(defaultRate(scenario));

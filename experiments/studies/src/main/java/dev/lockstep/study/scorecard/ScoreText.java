@@ -1,6 +1,5 @@
 package dev.lockstep.study.scorecard;
 
-import java.util.List;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.page.Tone;
 import dev.lockstep.results.Frame;
@@ -11,6 +10,7 @@ import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.EstimateText;
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.util.List;
 import java.util.function.Function;
 
 /** Formats the cells of a scorecard. Fractions become percentages. */

@@ -227,10 +227,10 @@ public final class TuningReport {
         Optional<Step> best = tuning.steps().stream()
                 .filter(step -> step.verdict() == REVERTED && step.level() != null && step.gain() != null)
                 .max(Comparator.comparingDouble(TuningReport::meanGain));
-        String tried = "no gain: of " + NumberFormats.counted(tuning.steps().size(), "other setting") + " none gains "
-                + percent(tuning.plan().leastGain())
-                + " or more with statistical significance and no loss of availability or reach";
-        return best.map(step -> tried + "; the best of them, " + step.assignments() + ", "
+        String tried = "no gain: tried " + NumberFormats.counted(tuning.steps().size(), "other setting")
+                + ", and found no significant gain of " + percent(tuning.plan().leastGain())
+                + " or more without a loss of availability or reach";
+        return best.map(step -> tried + "; the best attempt, " + step.assignments() + ", "
                         + GoalText.gain(Objects.requireNonNull(step.gain())))
                 .orElse(tried);
     }

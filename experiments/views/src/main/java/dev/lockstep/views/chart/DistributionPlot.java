@@ -1,6 +1,5 @@
 package dev.lockstep.views.chart;
 
-import java.util.Comparator;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.page.Chart;
@@ -14,6 +13,7 @@ import dev.lockstep.results.Frame;
 import dev.lockstep.results.FrameNames;
 import dev.lockstep.sweep.Measured;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntToLongFunction;
@@ -109,7 +109,8 @@ public final class DistributionPlot {
         ChartAxis fraction = ChartAxis.linear("cumulative fraction of " + NumberFormats.plural(noun), "")
                 .withTicks(List.of(0, 1));
         notes.addAll(DeadlineText.legend(table, x.metrics()));
-        return new DataCharts.Plot(Chart.of(axis.name(), axis, fraction, series), PlotNotes.of(table, captions(bounds, noun), notes));
+        return new DataCharts.Plot(
+                Chart.of(axis.name(), axis, fraction, series), PlotNotes.of(table, captions(bounds, noun), notes));
     }
 
     /** A curve that ends below 1. */

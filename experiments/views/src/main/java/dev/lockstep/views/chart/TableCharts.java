@@ -1,6 +1,5 @@
 package dev.lockstep.views.chart;
 
-import dev.lockstep.results.FrameNames;
 import com.google.common.collect.Lists;
 import dev.lockstep.metric.MetricLabel;
 import dev.lockstep.node.Internal;
@@ -13,6 +12,7 @@ import dev.lockstep.page.Scale;
 import dev.lockstep.page.Series;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.results.Frame;
+import dev.lockstep.results.FrameNames;
 import dev.lockstep.results.NamedTable;
 import dev.lockstep.results.Report;
 import dev.lockstep.sweep.Estimate;
