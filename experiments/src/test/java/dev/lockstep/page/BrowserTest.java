@@ -124,7 +124,7 @@ class BrowserTest {
         Chart bars = Chart.of(
                 "difference",
                 ChartAxis.linear("difference", "%"),
-                new ChartAxis("metric", "", Scale.LINEAR, List.of("availability", "latency")),
+                ChartAxis.categories("metric", List.of("availability", "latency")),
                 List.of(new Series("slow disk", Form.BARS, List.of(Point.of(1, 0), Point.of(2, 1)))));
         Section charts = Section.of("Charts", bars, lines("availability"));
         Browser reader = open(written(new Page("Colours", "", List.of(charts))), 1280, false);
