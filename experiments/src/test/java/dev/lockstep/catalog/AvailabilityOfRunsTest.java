@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.lockstep.check.History;
-import dev.lockstep.measure.HistoryRecorder;
+import dev.lockstep.measure.linearizability.HistoryRecorder;
 import dev.lockstep.metric.MetricValues;
 import dev.lockstep.realtime.Threads;
 import dev.lockstep.sampling.SampleSize;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.explore.HuntFile;
-import dev.lockstep.measure.LinearizableClients;
+import dev.lockstep.measure.linearizability.LinearizableClients;
 import dev.lockstep.property.Simulations;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.scenario.ProgressListener;

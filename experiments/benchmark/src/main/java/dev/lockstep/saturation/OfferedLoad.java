@@ -1,9 +1,9 @@
 package dev.lockstep.saturation;
 
-import dev.lockstep.measure.Availability;
 import dev.lockstep.measure.LatencySummary;
 import dev.lockstep.measure.OperationCounts;
 import dev.lockstep.measure.WindowRequests;
+import dev.lockstep.measure.availability.Availability;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;

@@ -4,7 +4,7 @@ import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
 import dev.lockstep.host.Observer;
 import dev.lockstep.measure.Deadline;
-import dev.lockstep.measure.SuccessTimeline;
+import dev.lockstep.measure.availability.SuccessTimeline;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.KeyValueOperation;

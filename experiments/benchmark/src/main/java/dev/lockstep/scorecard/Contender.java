@@ -2,7 +2,7 @@ package dev.lockstep.scorecard;
 
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.NumberFormats;
-import dev.lockstep.measure.Quorum;
+import dev.lockstep.measure.cluster.Quorum;
 import dev.lockstep.scenario.Capabilities;
 import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.Scenario;

@@ -2,9 +2,9 @@ package dev.lockstep.sweep;
 
 import com.google.common.base.Splitter;
 import dev.lockstep.groups.GroupIds;
-import dev.lockstep.measure.LatencyCliffs;
-import dev.lockstep.measure.LatencyPercentile;
-import dev.lockstep.measure.LatencyStatistic;
+import dev.lockstep.measure.latency.LatencyCliffs;
+import dev.lockstep.measure.latency.LatencyPercentile;
+import dev.lockstep.measure.latency.LatencyStatistic;
 import dev.lockstep.network.Topology;
 import dev.lockstep.protocol.PreferredLeaders;
 import dev.lockstep.scenario.Deployment;

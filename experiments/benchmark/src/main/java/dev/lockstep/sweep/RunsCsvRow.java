@@ -1,6 +1,6 @@
 package dev.lockstep.sweep;
 
-import dev.lockstep.measure.Access;
+import dev.lockstep.measure.latency.Access;
 import dev.lockstep.metric.WindowMetrics;
 import dev.lockstep.protocol.HealTimer;
 import dev.lockstep.protocol.LowerBound;

@@ -2,8 +2,8 @@ package dev.lockstep.threshold;
 
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
-import dev.lockstep.measure.ErrorBudget;
-import dev.lockstep.measure.LatencyPercentile;
+import dev.lockstep.measure.latency.ErrorBudget;
+import dev.lockstep.measure.latency.LatencyPercentile;
 import dev.lockstep.memory.MemoryMetrics;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.ResourceCoverage;

@@ -1,7 +1,7 @@
 package dev.lockstep.threshold;
 
-import dev.lockstep.measure.LoadWindow;
-import dev.lockstep.measure.WindowListener;
+import dev.lockstep.measure.window.LoadWindow;
+import dev.lockstep.measure.window.WindowListener;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalDouble;

@@ -2,10 +2,10 @@ package dev.lockstep.threshold;
 
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
-import dev.lockstep.measure.LatencyPercentile;
 import dev.lockstep.measure.LatencySummary;
-import dev.lockstep.measure.LoadWindow;
-import dev.lockstep.measure.OperationWindow;
+import dev.lockstep.measure.latency.LatencyPercentile;
+import dev.lockstep.measure.window.LoadWindow;
+import dev.lockstep.measure.window.OperationWindow;
 import dev.lockstep.metric.Grader;
 import dev.lockstep.metric.Relation;
 import dev.lockstep.metric.ResourceMetrics;

@@ -1,7 +1,7 @@
 package dev.lockstep.tuning;
 
 import dev.lockstep.data.NumberFormats;
-import dev.lockstep.measure.Availability;
+import dev.lockstep.measure.availability.Availability;
 import dev.lockstep.metric.MetricValues;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Metric;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.data.InvalidInputException;
-import dev.lockstep.measure.Availability;
+import dev.lockstep.measure.availability.Availability;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;

@@ -2,7 +2,7 @@ package dev.lockstep.scorecard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.measure.SuccessTimeline;
+import dev.lockstep.measure.availability.SuccessTimeline;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.KeyValueOperation;
 import dev.lockstep.protocol.KeyValueOperation.Get;

@@ -3,7 +3,7 @@ package dev.lockstep.cli;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.experiment.DataTable;
-import dev.lockstep.measure.RunRecorder;
+import dev.lockstep.measure.recording.RunRecorder;
 import dev.lockstep.metric.MetricRecorder;
 import dev.lockstep.metric.Request;
 import dev.lockstep.metric.Sent;

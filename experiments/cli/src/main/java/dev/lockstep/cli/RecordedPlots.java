@@ -3,7 +3,7 @@ package dev.lockstep.cli;
 import com.google.common.collect.Lists;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.experiment.Figure;
-import dev.lockstep.measure.RunRecorder;
+import dev.lockstep.measure.recording.RunRecorder;
 import dev.lockstep.metric.MetricRecorder;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.Split;

@@ -11,7 +11,7 @@ import dev.lockstep.groups.GroupIds;
 import dev.lockstep.host.Observer;
 import dev.lockstep.hosting.ApplicationEvent;
 import dev.lockstep.hosting.AssertionEvent;
-import dev.lockstep.measure.LinearizableClients;
+import dev.lockstep.measure.linearizability.LinearizableClients;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Cluster;

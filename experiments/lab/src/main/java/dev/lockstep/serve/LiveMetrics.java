@@ -4,7 +4,7 @@ import static dev.lockstep.node.TimeUnits.NANOS_PER_MILLI;
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
 import dev.lockstep.host.Observer;
-import dev.lockstep.measure.PendingOperations;
+import dev.lockstep.measure.window.PendingOperations;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ClientEvent;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.lockstep.cluster;
 
 import dev.lockstep.data.InvalidInputException;
-import dev.lockstep.measure.LinearizableClients;
+import dev.lockstep.measure.linearizability.LinearizableClients;
 import dev.lockstep.scenario.Cause;
 import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckStatus;

@@ -1,7 +1,7 @@
 package dev.lockstep.results;
 
 import dev.lockstep.data.DurationText;
-import dev.lockstep.measure.Availability;
+import dev.lockstep.measure.availability.Availability;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.protocol.Metric;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package dev.lockstep.results;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import dev.lockstep.data.NumberFormats;
-import dev.lockstep.measure.Availability;
+import dev.lockstep.measure.availability.Availability;
 import dev.lockstep.metric.Metrics;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.RunResult;

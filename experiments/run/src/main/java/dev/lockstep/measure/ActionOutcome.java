@@ -39,11 +39,13 @@ public record ActionOutcome(
         PENDING
     }
 
-    static ActionOutcome requested(AdministrativeAction action, int group, double seconds) {
+    @Internal
+    public static ActionOutcome requested(AdministrativeAction action, int group, double seconds) {
         return new ActionOutcome(action, seconds, Kind.PENDING, null, null, group);
     }
 
-    ActionOutcome ended(Kind kind, double seconds, @Nullable String why) {
+    @Internal
+    public ActionOutcome ended(Kind kind, double seconds, @Nullable String why) {
         return new ActionOutcome(action, requestedSeconds, kind, seconds, why, group);
     }
 }

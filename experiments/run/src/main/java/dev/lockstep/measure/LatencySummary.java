@@ -2,6 +2,8 @@ package dev.lockstep.measure;
 
 import static dev.lockstep.node.TimeUnits.NANOS_PER_MILLI;
 
+import dev.lockstep.measure.latency.RecordedLatencies;
+import dev.lockstep.node.Internal;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -42,11 +44,13 @@ public record LatencySummary(
     private static final double OUTLIER_MEDIANS = 10;
 
     /** Summarizes a histogram of nanoseconds. All values are 0 if it is empty. */
-    static LatencySummary of(Histogram nanos) {
+    @Internal
+    public static LatencySummary of(Histogram nanos) {
         return of(new RecordedLatencies(nanos));
     }
 
-    static LatencySummary of(RecordedLatencies recorded) {
+    @Internal
+    public static LatencySummary of(RecordedLatencies recorded) {
         if (recorded.count() == 0) {
             return new LatencySummary(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
         }

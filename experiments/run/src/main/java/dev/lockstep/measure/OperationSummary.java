@@ -1,6 +1,7 @@
 package dev.lockstep.measure;
 
 import dev.lockstep.host.SummaryLog;
+import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.KeyValueOperation;
 import dev.lockstep.protocol.Operation;
@@ -8,9 +9,11 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** What the metrics need to know about one operation. The object is reused, so a listener must not retain it. */
-final class OperationSummary {
+@Internal
+public final class OperationSummary {
 
-    enum Status {
+    @Internal
+    public enum Status {
         PENDING,
         SUCCEEDED,
         FAILED,
@@ -21,23 +24,32 @@ final class OperationSummary {
     private static final int READ_ONLY = 1 << 2;
     private static final int HAS_PHASES = 1 << 3;
 
-    long id;
+    @Internal
+    public long id;
 
     /** The index of the client that invoked the operation. */
-    int invoker;
+    @Internal
+    public int invoker;
 
-    long startNanos;
-    String kind = "";
+    @Internal
+    public long startNanos;
+
+    @Internal
+    public String kind = "";
 
     /** A string. It is cast only when needed, because the cast loads an object that is rarely in the cache. */
     private @Nullable Object key;
 
-    boolean isReadOnly;
-    Status status = Status.PENDING;
+    @Internal
+    public boolean isReadOnly;
+
+    @Internal
+    public Status status = Status.PENDING;
 
     /** The reason of a failed or abandoned operation, or the path of a successful read if the protocol names one. */
     @Nullable
-    String detail;
+    @Internal
+    public String detail;
 
     /** Whether {@link #phaseEndsNanos} is known. */
     boolean hasPhases;
@@ -76,11 +88,13 @@ final class OperationSummary {
 
     /** Returns the key of a key-value operation, or null. */
     @Nullable
-    String key() {
+    @Internal
+    public String key() {
         return (String) key;
     }
 
-    boolean isSuccess() {
+    @Internal
+    public boolean isSuccess() {
         return status == Status.SUCCEEDED;
     }
 

@@ -1,5 +1,6 @@
 package dev.lockstep.measure;
 
+import dev.lockstep.node.Internal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -8,7 +9,8 @@ import java.util.List;
  * A growing array of numbers that are not negative, and initially 0. A number takes as many bits as the largest in its block: a
  * count of 100 takes seven. Writes are fast if they stay in one block for a while.
  */
-final class PackedCounts {
+@Internal
+public final class PackedCounts {
 
     private static final int BLOCK_SIZE = 256;
     private static final int WORDS_PER_BIT = BLOCK_SIZE / Long.SIZE;
@@ -21,7 +23,8 @@ final class PackedCounts {
 
     private int openBlock;
 
-    long get(int index) {
+    @Internal
+    public long get(int index) {
         int block = index / BLOCK_SIZE;
         int offset = index % BLOCK_SIZE;
         if (block == openBlock) {
@@ -30,11 +33,13 @@ final class PackedCounts {
         return block < blocks.size() ? unpack(blocks.get(block), offset) : 0;
     }
 
-    void increment(int index) {
+    @Internal
+    public void increment(int index) {
         set(index, get(index) + 1);
     }
 
-    void set(int index, long value) {
+    @Internal
+    public void set(int index, long value) {
         int offset = index % BLOCK_SIZE;
         if (index >= open.length && open.length < BLOCK_SIZE) {
             open = Arrays.copyOf(open, Math.min(BLOCK_SIZE, 2 * Math.min(index, BLOCK_SIZE)));
@@ -50,7 +55,8 @@ final class PackedCounts {
         return Math.max(blocks.size(), openBlock + 1) * BLOCK_SIZE;
     }
 
-    long sum(int from, int until) {
+    @Internal
+    public long sum(int from, int until) {
         long sum = 0;
         for (int index = from, end = Math.min(until, limit()); index < end; index++) {
             sum += get(index);

@@ -3,6 +3,8 @@ package dev.lockstep.measure;
 import static dev.lockstep.node.TimeUnits.NANOS_PER_MILLI;
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
+import dev.lockstep.measure.latency.IntervalLatencies;
+import dev.lockstep.measure.latency.LatencySample;
 import dev.lockstep.statistics.SteadyState;
 
 /**

@@ -1,9 +1,9 @@
 /**
- * Observers that measure and check a run from the clients' side: latency from the intended start, throughput over time,
- * availability, operation outcomes, linearizability, progress, and recovery after the last fault has healed.
+ * What clients saw in a run: the records of a result, and {@link ClientMeasure}, which collects them. The subpackages measure
+ * {@code latency}, the {@code window}, {@code availability} and the {@code cluster}, feed a {@code recording}, and check
+ * {@code linearizability} and {@code waits}.
  *
- * <p>{@code WindowBounds} decides which part of a run is measured, and {@code Quorum} which replicas can make progress.
- * To find an operation in flight, prefer the shared table of {@code OperationTracker} to one of your own.
+ * <p>To find an operation in flight, prefer the shared table of {@code OperationTracker} to one of your own.
  *
  * <p>Its public types are for users.
  */

@@ -1,7 +1,7 @@
 package dev.lockstep.metric;
 
-import dev.lockstep.measure.CostListener;
-import dev.lockstep.measure.RunRecorder;
+import dev.lockstep.measure.recording.CostListener;
+import dev.lockstep.measure.recording.RunRecorder;
 import dev.lockstep.protocol.LowerBound;
 import java.util.ArrayList;
 import java.util.BitSet;

@@ -1,8 +1,8 @@
 package dev.lockstep.metric;
 
 import dev.lockstep.gossip.SpreadTimes;
-import dev.lockstep.measure.ReachGauge;
-import dev.lockstep.measure.RunRecorder;
+import dev.lockstep.measure.recording.ReachGauge;
+import dev.lockstep.measure.recording.RunRecorder;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.SpreadMeasure;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package dev.lockstep.metric;
 
-import dev.lockstep.measure.RunRecorder;
+import dev.lockstep.measure.recording.RunRecorder;
 import dev.lockstep.network.Topology;
 import dev.lockstep.protocol.Cluster;
 

@@ -3,7 +3,7 @@ package dev.lockstep.metric;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Multiset;
-import dev.lockstep.measure.UsageGauge;
+import dev.lockstep.measure.recording.UsageGauge;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;

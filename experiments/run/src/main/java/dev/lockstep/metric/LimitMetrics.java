@@ -1,7 +1,7 @@
 package dev.lockstep.metric;
 
 import dev.lockstep.data.LockstepMapper;
-import dev.lockstep.measure.Availability;
+import dev.lockstep.measure.availability.Availability;
 import dev.lockstep.network.Topology;
 import dev.lockstep.node.Internal;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.lockstep.metric;
 
-import dev.lockstep.measure.LeaderMeasure;
+import dev.lockstep.measure.cluster.LeaderMeasure;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.scenario.MachineUse;

@@ -2,9 +2,9 @@ package dev.lockstep.metric;
 
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.Suggestions;
-import dev.lockstep.measure.CostListener;
-import dev.lockstep.measure.LatencyPercentile;
-import dev.lockstep.measure.NodeFailureMeasure;
+import dev.lockstep.measure.cluster.NodeFailureMeasure;
+import dev.lockstep.measure.latency.LatencyPercentile;
+import dev.lockstep.measure.recording.CostListener;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.ExternalSystem;
 import dev.lockstep.protocol.HealTimer;

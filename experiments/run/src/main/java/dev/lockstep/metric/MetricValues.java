@@ -1,14 +1,14 @@
 package dev.lockstep.metric;
 
-import dev.lockstep.measure.Availability;
 import dev.lockstep.measure.Degradation;
 import dev.lockstep.measure.HeldThroughput;
-import dev.lockstep.measure.LatencyPercentile;
-import dev.lockstep.measure.LatencyStatistic;
 import dev.lockstep.measure.LatencySummary;
 import dev.lockstep.measure.OperationCounts;
 import dev.lockstep.measure.PhaseLatency;
 import dev.lockstep.measure.SteadyLatency;
+import dev.lockstep.measure.availability.Availability;
+import dev.lockstep.measure.latency.LatencyPercentile;
+import dev.lockstep.measure.latency.LatencyStatistic;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.protocol.Metric;

@@ -1,8 +1,8 @@
 package dev.lockstep.metric;
 
-import dev.lockstep.measure.CostListener;
-import dev.lockstep.measure.RunRecorder;
-import dev.lockstep.measure.UsageGauge;
+import dev.lockstep.measure.recording.CostListener;
+import dev.lockstep.measure.recording.RunRecorder;
+import dev.lockstep.measure.recording.UsageGauge;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Metric;
 import java.util.ArrayList;

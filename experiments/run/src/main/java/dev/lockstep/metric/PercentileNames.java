@@ -1,6 +1,6 @@
 package dev.lockstep.metric;
 
-import dev.lockstep.measure.LatencyPercentile;
+import dev.lockstep.measure.latency.LatencyPercentile;
 import java.math.BigDecimal;
 import java.util.Collection;
 import java.util.Optional;

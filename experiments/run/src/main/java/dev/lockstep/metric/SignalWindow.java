@@ -1,8 +1,8 @@
 package dev.lockstep.metric;
 
-import dev.lockstep.measure.ObservedPeriod;
-import dev.lockstep.measure.RunRecorder;
-import dev.lockstep.measure.WindowBounds;
+import dev.lockstep.measure.recording.RunRecorder;
+import dev.lockstep.measure.window.ObservedPeriod;
+import dev.lockstep.measure.window.WindowBounds;
 
 /**
  * The times whose events count in a row that is not split by time: those of the measurement window. If that has no request, as in

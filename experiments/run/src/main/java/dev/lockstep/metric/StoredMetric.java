@@ -1,7 +1,7 @@
 package dev.lockstep.metric;
 
 import dev.lockstep.data.InvalidInputException;
-import dev.lockstep.measure.LatencyPercentile;
+import dev.lockstep.measure.latency.LatencyPercentile;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.scenario.MetricSelection;

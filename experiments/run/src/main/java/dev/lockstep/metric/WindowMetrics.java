@@ -1,9 +1,9 @@
 package dev.lockstep.metric;
 
 import com.google.common.collect.Maps;
-import dev.lockstep.measure.Access;
-import dev.lockstep.measure.LatencyStatistic;
 import dev.lockstep.measure.WindowRequests;
+import dev.lockstep.measure.latency.Access;
+import dev.lockstep.measure.latency.LatencyStatistic;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.scenario.RunResult;

@@ -2,7 +2,7 @@ package dev.lockstep.queueing;
 
 import static dev.lockstep.node.TimeUnits.NANOS_PER_MILLI;
 
-import dev.lockstep.measure.PendingOperations;
+import dev.lockstep.measure.window.PendingOperations;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Measure;

@@ -1,9 +1,9 @@
 package dev.lockstep.scenario;
 
 import dev.lockstep.check.FailedCode;
-import dev.lockstep.measure.LinearizableClients;
 import dev.lockstep.measure.OperationCounts;
-import dev.lockstep.measure.Watchdog;
+import dev.lockstep.measure.linearizability.LinearizableClients;
+import dev.lockstep.measure.waits.Watchdog;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.CheckResult.Kind;
 import dev.lockstep.scenario.FaultWindow.NoEffect;

@@ -2,7 +2,7 @@ package dev.lockstep.scenario;
 
 import com.google.common.collect.ImmutableMap;
 import dev.lockstep.data.InvalidInputException;
-import dev.lockstep.measure.LatencyPercentile;
+import dev.lockstep.measure.latency.LatencyPercentile;
 import dev.lockstep.memory.MemoryMetrics;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Metric;

@@ -1,6 +1,6 @@
 package dev.lockstep.scenario;
 
-import dev.lockstep.measure.RunRecorder;
+import dev.lockstep.measure.recording.RunRecorder;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.protocol.MetricRecipe;

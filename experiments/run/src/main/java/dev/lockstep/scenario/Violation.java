@@ -4,7 +4,7 @@ import dev.lockstep.check.FailedCode;
 import dev.lockstep.check.ViolationFacts;
 import dev.lockstep.data.Default;
 import dev.lockstep.data.DurationText;
-import dev.lockstep.measure.LinearizableClients;
+import dev.lockstep.measure.linearizability.LinearizableClients;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.ExternalSystem;
 import java.util.List;

@@ -2,9 +2,9 @@ package dev.lockstep.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.measure.Access;
 import dev.lockstep.measure.KindLatency;
-import dev.lockstep.measure.LatencyStatistic;
+import dev.lockstep.measure.latency.Access;
+import dev.lockstep.measure.latency.LatencyStatistic;
 import dev.lockstep.metric.MetricValues;
 import dev.lockstep.metric.Metrics;
 import java.util.Map;

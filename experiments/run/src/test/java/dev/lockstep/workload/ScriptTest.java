@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.check.History;
-import dev.lockstep.measure.HistoryRecorder;
+import dev.lockstep.measure.linearizability.HistoryRecorder;
 import dev.lockstep.protocol.Outcome;
 import dev.lockstep.protocol.Value;
 import dev.lockstep.scenario.ProgressListener;

@@ -2,7 +2,7 @@ package dev.lockstep.server;
 
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.check.Undecided;
-import dev.lockstep.measure.LinearizableClients;
+import dev.lockstep.measure.linearizability.LinearizableClients;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.ExternalSystem;

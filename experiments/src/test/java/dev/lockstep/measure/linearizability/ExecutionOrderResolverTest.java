@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.check.Judgement;
 import dev.lockstep.check.Linearizability;
-import dev.lockstep.measure.HistoryRecorder;
 import dev.lockstep.model.KeyValueModel;
 import dev.lockstep.pbft.PbftOptions;
 import dev.lockstep.pbft.PbftProtocol;

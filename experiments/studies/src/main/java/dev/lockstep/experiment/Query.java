@@ -4,7 +4,7 @@ import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InputFiles;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.execution.OrderedExecutor;
-import dev.lockstep.measure.RunRecorder;
+import dev.lockstep.measure.recording.RunRecorder;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.NodeLabel;
 import dev.lockstep.metric.Split;

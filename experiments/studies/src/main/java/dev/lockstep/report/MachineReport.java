@@ -2,7 +2,7 @@ package dev.lockstep.report;
 
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.measure.ClusterOverTime;
-import dev.lockstep.measure.LeaderMeasure;
+import dev.lockstep.measure.cluster.LeaderMeasure;
 import dev.lockstep.metric.MachineMetrics;
 import dev.lockstep.page.Block;
 import dev.lockstep.page.ChartAxis;

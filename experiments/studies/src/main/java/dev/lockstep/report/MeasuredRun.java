@@ -2,8 +2,8 @@ package dev.lockstep.report;
 
 import com.google.common.collect.ImmutableSortedMap;
 import dev.lockstep.data.NumberFormats;
-import dev.lockstep.measure.LatencyStatistic;
 import dev.lockstep.measure.WindowRequests;
+import dev.lockstep.measure.latency.LatencyStatistic;
 import dev.lockstep.results.NoteText;
 import dev.lockstep.results.ReportNumbers;
 import dev.lockstep.scenario.MachineUse;

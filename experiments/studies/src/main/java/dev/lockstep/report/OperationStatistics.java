@@ -2,10 +2,10 @@ package dev.lockstep.report;
 
 import dev.lockstep.measure.Degradation;
 import dev.lockstep.measure.HeldThroughput;
-import dev.lockstep.measure.LatencyStatistic;
 import dev.lockstep.measure.LatencySummary;
 import dev.lockstep.measure.OperationCounts;
 import dev.lockstep.measure.SteadyLatency;
+import dev.lockstep.measure.latency.LatencyStatistic;
 import dev.lockstep.page.Prose;
 import dev.lockstep.results.Report;
 import dev.lockstep.results.ReportNumbers;

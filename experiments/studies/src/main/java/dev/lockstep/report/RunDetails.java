@@ -1,6 +1,6 @@
 package dev.lockstep.report;
 
-import dev.lockstep.measure.LagOverTime;
+import dev.lockstep.measure.cluster.LagOverTime;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.Run;
 import java.util.List;

@@ -2,10 +2,10 @@ package dev.lockstep.report;
 
 import com.google.common.collect.Lists;
 import dev.lockstep.data.NumberFormats;
-import dev.lockstep.measure.Availability;
-import dev.lockstep.measure.LatencyStatistic;
 import dev.lockstep.measure.LatencySummary;
 import dev.lockstep.measure.OperationCounts;
+import dev.lockstep.measure.availability.Availability;
+import dev.lockstep.measure.latency.LatencyStatistic;
 import dev.lockstep.metric.MetricLabel;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.ResourceMetrics;

@@ -2,7 +2,7 @@ package dev.lockstep.report;
 
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.kernel.StopReason;
-import dev.lockstep.measure.ChurnMeasure;
+import dev.lockstep.measure.cluster.ChurnMeasure;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.MetricValues;
 import dev.lockstep.metric.MixedPeriods;

@@ -1,8 +1,8 @@
 package dev.lockstep.report;
 
 import dev.lockstep.data.DurationText;
-import dev.lockstep.measure.Availability;
 import dev.lockstep.measure.LatencyInterval;
+import dev.lockstep.measure.availability.Availability;
 import dev.lockstep.results.ReportNumbers;
 import dev.lockstep.scenario.FaultWindow;
 import dev.lockstep.scenario.RunResult;

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dev.lockstep.experiment.DataTable;
 import dev.lockstep.experiment.Query;
-import dev.lockstep.measure.RecordedRequest;
+import dev.lockstep.measure.recording.RecordedRequest;
 import dev.lockstep.metric.Metrics;
 import dev.lockstep.metric.Split;
 import dev.lockstep.protocol.Metric;

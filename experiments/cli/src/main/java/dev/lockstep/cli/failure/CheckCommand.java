@@ -6,7 +6,7 @@ import dev.lockstep.cli.OptionValues;
 import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
 import dev.lockstep.data.NumberFormats;
-import dev.lockstep.measure.LinearizableClients;
+import dev.lockstep.measure.linearizability.LinearizableClients;
 import dev.lockstep.page.Banner;
 import dev.lockstep.page.Tone;
 import dev.lockstep.recorded.HistoryCheck;

@@ -3,7 +3,7 @@ package dev.lockstep.cli.run;
 import dev.lockstep.cli.ReportFiles;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.host.Observer;
-import dev.lockstep.measure.HistoryRecorder;
+import dev.lockstep.measure.linearizability.HistoryRecorder;
 import dev.lockstep.recorded.HistoryFiles;
 import dev.lockstep.recording.Recorder;
 import dev.lockstep.runlog.RunLog;

@@ -6,7 +6,7 @@ import dev.lockstep.history.RunRow;
 import dev.lockstep.history.RunThresholds;
 import dev.lockstep.history.StoredRunResult;
 import dev.lockstep.measure.LatencyHistogram;
-import dev.lockstep.measure.LatencyStatistic;
+import dev.lockstep.measure.latency.LatencyStatistic;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.ResourceNoise;
 import dev.lockstep.node.Internal;

@@ -9,7 +9,6 @@ import dev.lockstep.host.Observer;
 import dev.lockstep.host.PartitionedObserver;
 import dev.lockstep.host.SummaryLog;
 import dev.lockstep.measure.ClientMeasure;
-import dev.lockstep.measure.LinearizableClients;
 import dev.lockstep.measure.OperationLookup;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;

@@ -1,6 +1,6 @@
 package dev.lockstep.measure.waits;
 
-import dev.lockstep.measure.Quorum;
+import dev.lockstep.measure.cluster.Quorum;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.LivenessRule;
 import dev.lockstep.protocol.PermanentFault;

@@ -8,7 +8,7 @@ import dev.lockstep.data.Comparators;
 import dev.lockstep.groups.GroupIds;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.host.PartitionedObserver;
-import dev.lockstep.measure.Watchdog;
+import dev.lockstep.measure.waits.Watchdog;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ExternalSystem;
 import dev.lockstep.protocol.Synchrony;

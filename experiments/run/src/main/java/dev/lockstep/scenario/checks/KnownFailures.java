@@ -7,7 +7,7 @@ import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.check.Undecided;
 import dev.lockstep.data.Comparators;
 import dev.lockstep.groups.GroupIds;
-import dev.lockstep.measure.LinearizableClients;
+import dev.lockstep.measure.linearizability.LinearizableClients;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ExternalSystem;
 import dev.lockstep.scenario.CheckResult;

@@ -3,7 +3,7 @@ package dev.lockstep.scenario.engine;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.execution.ChildJvm;
-import dev.lockstep.measure.CostListener;
+import dev.lockstep.measure.recording.CostListener;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;

@@ -2,7 +2,7 @@ package dev.lockstep.scenario.engine;
 
 import com.google.common.io.Closeables;
 import dev.lockstep.data.InvalidInputException;
-import dev.lockstep.measure.CostListener;
+import dev.lockstep.measure.recording.CostListener;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;

@@ -5,7 +5,7 @@ import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.check.Undecided;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.hosting.WaitingThread;
-import dev.lockstep.measure.Watchdog;
+import dev.lockstep.measure.waits.Watchdog;
 import dev.lockstep.protocol.Cluster;
 import java.util.ArrayList;
 import java.util.List;

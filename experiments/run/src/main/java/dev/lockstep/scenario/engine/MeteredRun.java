@@ -2,9 +2,9 @@ package dev.lockstep.scenario.engine;
 
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.kernel.Simulation;
-import dev.lockstep.measure.CostListener;
-import dev.lockstep.measure.RecordedRequest;
-import dev.lockstep.measure.RunRecorder;
+import dev.lockstep.measure.recording.CostListener;
+import dev.lockstep.measure.recording.RecordedRequest;
+import dev.lockstep.measure.recording.RunRecorder;
 import dev.lockstep.memory.FieldSize;
 import dev.lockstep.memory.NodeSizes;
 import dev.lockstep.node.Message;

@@ -3,7 +3,7 @@ package dev.lockstep.scenario.engine;
 import dev.lockstep.host.Observer;
 import dev.lockstep.measure.LatencySummary;
 import dev.lockstep.measure.OperationCounts;
-import dev.lockstep.measure.WindowRecorder;
+import dev.lockstep.measure.window.WindowRecorder;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.realtime.ResourceFigure;

@@ -3,7 +3,7 @@ package dev.lockstep.scenario.engine;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.host.Observer;
-import dev.lockstep.measure.Watchdog;
+import dev.lockstep.measure.waits.Watchdog;
 import dev.lockstep.realtime.RealTimeHost;
 import dev.lockstep.scenario.checks.ProgressCheck;
 import dev.lockstep.scenario.checks.RunChecks;

@@ -3,7 +3,7 @@ package dev.lockstep.scenario.engine;
 import com.google.common.collect.Table;
 import com.google.common.collect.TreeBasedTable;
 import dev.lockstep.host.Observer;
-import dev.lockstep.measure.NodeRoles;
+import dev.lockstep.measure.recording.NodeRoles;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.realtime.ResourceUse;

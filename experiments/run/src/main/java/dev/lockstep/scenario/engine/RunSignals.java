@@ -1,7 +1,7 @@
 package dev.lockstep.scenario.engine;
 
 import dev.lockstep.data.InvalidInputException;
-import dev.lockstep.measure.RunRecorder;
+import dev.lockstep.measure.recording.RunRecorder;
 import dev.lockstep.node.RunRejectedException;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.scenario.MetricSelection;

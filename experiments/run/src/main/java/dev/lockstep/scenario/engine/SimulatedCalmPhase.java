@@ -6,7 +6,7 @@ import dev.lockstep.host.Observer;
 import dev.lockstep.hosting.UnsupportedGuestException;
 import dev.lockstep.kernel.Simulation;
 import dev.lockstep.kernel.StopReason;
-import dev.lockstep.measure.Watchdog;
+import dev.lockstep.measure.waits.Watchdog;
 import dev.lockstep.scenario.checks.ProgressCheck;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -8,7 +8,7 @@ import dev.lockstep.host.HostAction;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.host.Observer;
 import dev.lockstep.kernel.Simulation;
-import dev.lockstep.measure.Watchdog;
+import dev.lockstep.measure.waits.Watchdog;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeFactory;

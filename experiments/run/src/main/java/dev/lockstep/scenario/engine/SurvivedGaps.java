@@ -1,8 +1,8 @@
 package dev.lockstep.scenario.engine;
 
 import dev.lockstep.check.InvariantViolation;
-import dev.lockstep.measure.Watchdog;
 import dev.lockstep.measure.waits.CoreLiveness;
+import dev.lockstep.measure.waits.Watchdog;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.ExternalSystem;
 import java.util.LinkedHashMap;

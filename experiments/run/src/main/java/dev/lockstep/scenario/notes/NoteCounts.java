@@ -4,7 +4,7 @@ import com.google.common.collect.Multiset;
 import com.google.common.collect.TreeMultiset;
 import dev.lockstep.data.NameOrder;
 import dev.lockstep.data.NumberFormats;
-import dev.lockstep.measure.Availability;
+import dev.lockstep.measure.availability.Availability;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;

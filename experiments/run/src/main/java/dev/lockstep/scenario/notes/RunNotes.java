@@ -2,8 +2,8 @@ package dev.lockstep.scenario.notes;
 
 import dev.lockstep.data.Default;
 import dev.lockstep.host.DropReason;
-import dev.lockstep.measure.Availability;
 import dev.lockstep.measure.WindowRequests;
+import dev.lockstep.measure.availability.Availability;
 import dev.lockstep.memory.MemoryMetrics;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.ExternalSystem;

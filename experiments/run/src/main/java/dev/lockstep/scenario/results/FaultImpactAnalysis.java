@@ -7,9 +7,10 @@ import com.google.common.collect.MultimapBuilder;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.fault.FaultType;
-import dev.lockstep.measure.Availability;
-import dev.lockstep.measure.Interruption;
-import dev.lockstep.measure.SuccessTimeline;
+import dev.lockstep.measure.availability.Availability;
+import dev.lockstep.measure.availability.Interruption;
+import dev.lockstep.measure.availability.SuccessTimeline;
+import dev.lockstep.measure.window.ObservedPeriod;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.scenario.FaultImpact;
@@ -106,7 +107,7 @@ final class FaultImpactAnalysis {
             long first = Objects.requireNonNullElse(beginsNanos.floor(whole.fromNanos()), 0L);
             for (long begin : beginsNanos.subSet(first, whole.untilNanos())) {
                 long from = Math.max(begin, whole.fromNanos());
-                long next = Objects.requireNonNullElse(beginsNanos.higher(begin), Availability.NEVER);
+                long next = Objects.requireNonNullElse(beginsNanos.higher(begin), ObservedPeriod.NEVER);
                 // a wait begins at the last success, shortly before the fault that causes it
                 if (next >= whole.untilNanos() || next - from > availability.thresholdNanos()) {
                     long until = Math.min(next, whole.untilNanos());
@@ -131,7 +132,7 @@ final class FaultImpactAnalysis {
         Optional<Interruption> longest = parts.stream().max(Comparator.comparingLong(Interruption::nanos));
         boolean isOpen = parts.stream().anyMatch(Interruption::isOpen);
         long resumed = isOpen
-                ? Availability.NEVER
+                ? ObservedPeriod.NEVER
                 : Math.max(begin, longest.map(Interruption::resumedNanos).orElse(begin));
         Double recovery = successes.recoverySeconds(begin, resumed, startNanos, stopNanos);
         return new FaultImpact(

@@ -1,7 +1,7 @@
 package dev.lockstep.scenario.results;
 
-import dev.lockstep.measure.LinearizableClients;
-import dev.lockstep.measure.Recovery;
+import dev.lockstep.measure.linearizability.LinearizableClients;
+import dev.lockstep.measure.waits.Recovery;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.CheckSummary.Total;

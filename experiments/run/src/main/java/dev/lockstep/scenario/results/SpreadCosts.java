@@ -1,7 +1,7 @@
 package dev.lockstep.scenario.results;
 
 import com.google.common.math.LongMath;
-import dev.lockstep.measure.WindowBounds;
+import dev.lockstep.measure.window.WindowBounds;
 import dev.lockstep.protocol.SpreadMeasure;
 import java.util.Collection;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.lockstep.scenario.results;
 
 import dev.lockstep.data.RecordCopy;
-import dev.lockstep.measure.ChurnMeasure;
+import dev.lockstep.measure.cluster.ChurnMeasure;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.scenario.MetricSelection;

@@ -3,9 +3,9 @@ package dev.lockstep.scenario.results;
 import dev.lockstep.kernel.Simulation;
 import dev.lockstep.kernel.SimulationHooks;
 import dev.lockstep.machine.Traffic;
-import dev.lockstep.measure.Availability;
-import dev.lockstep.measure.WindowBounds;
-import dev.lockstep.measure.WindowMeasure;
+import dev.lockstep.measure.window.ObservedPeriod;
+import dev.lockstep.measure.window.WindowBounds;
+import dev.lockstep.measure.window.WindowMeasure;
 import dev.lockstep.network.ModeledNetwork;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.scenario.NodeUse;
@@ -70,7 +70,7 @@ public final class WindowCosts {
                 bounds.load().endNanos());
         run.plan().faults().faults().forEach(fault -> faultsNanos.add(fault.at().toNanos()));
         nextSampleNanos = run.cluster().clients() == 0
-                ? Availability.NEVER
+                ? ObservedPeriod.NEVER
                 : bounds.load().startNanos();
     }
 
@@ -83,13 +83,13 @@ public final class WindowCosts {
         long nowNanos = simulation.nowNanos();
         if (nowNanos < nextSampleNanos) {
             // the run has ended early
-            nextSampleNanos = Availability.NEVER;
+            nextSampleNanos = ObservedPeriod.NEVER;
             return;
         }
         setOpen(bounds.contains(nowNanos));
         Long faultNanos = totals == null ? faultsNanos.higher(nowNanos) : null;
-        nextSampleNanos =
-                Math.min(bounds.nextChangeNanos(nowNanos), Objects.requireNonNullElse(faultNanos, Availability.NEVER));
+        nextSampleNanos = Math.min(
+                bounds.nextChangeNanos(nowNanos), Objects.requireNonNullElse(faultNanos, ObservedPeriod.NEVER));
         nextSampleNanos = Math.min(nextSampleNanos, saturation.sample());
         if (spreadCosts != null) {
             spreadCosts.add(nowNanos, counters());

@@ -7,7 +7,6 @@ import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.check.Undecided;
 import dev.lockstep.groups.GroupIds;
 import dev.lockstep.host.Observer;
-import dev.lockstep.measure.LinearizableClients;
 import dev.lockstep.measure.linearizability.GeneratedHistory.Defect;
 import dev.lockstep.measure.linearizability.GeneratedHistory.Executed;
 import dev.lockstep.measure.linearizability.GeneratedHistory.Order;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.data.RecordCopy;
 import dev.lockstep.host.DiskFate;
-import dev.lockstep.measure.Watchdog;
+import dev.lockstep.measure.waits.Watchdog;
 import dev.lockstep.realtime.Threads;
 import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckStatus;

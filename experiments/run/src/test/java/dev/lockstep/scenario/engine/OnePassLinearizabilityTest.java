@@ -4,7 +4,7 @@ import static dev.lockstep.scenario.Verdicts.assertPassed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.data.LockstepMapper;
-import dev.lockstep.measure.HistoryRecorder;
+import dev.lockstep.measure.linearizability.HistoryRecorder;
 import dev.lockstep.measure.linearizability.StaleReads;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.KeyValueOperation.Get;

@@ -7,7 +7,7 @@ import dev.lockstep.comparison.Caveat;
 import dev.lockstep.comparison.Difference;
 import dev.lockstep.comparison.StoredComparison;
 import dev.lockstep.data.NumberFormats;
-import dev.lockstep.measure.Availability;
+import dev.lockstep.measure.availability.Availability;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.RuntimeRevision;

@@ -2,9 +2,9 @@ package dev.lockstep.study.query;
 
 import com.google.common.collect.Interner;
 import com.google.common.collect.Interners;
-import dev.lockstep.measure.ReachGauge;
-import dev.lockstep.measure.RecordedRequest;
-import dev.lockstep.measure.RecordedRequest.Ending;
+import dev.lockstep.measure.recording.ReachGauge;
+import dev.lockstep.measure.recording.RecordedRequest;
+import dev.lockstep.measure.recording.RecordedRequest.Ending;
 import dev.lockstep.metric.RowKey;
 import dev.lockstep.metric.RowKeys;
 import dev.lockstep.metric.Split;

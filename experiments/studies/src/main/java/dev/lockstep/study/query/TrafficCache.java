@@ -2,7 +2,7 @@ package dev.lockstep.study.query;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
-import dev.lockstep.measure.RunRecorder;
+import dev.lockstep.measure.recording.RunRecorder;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;

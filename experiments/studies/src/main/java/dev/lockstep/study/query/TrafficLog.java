@@ -1,9 +1,9 @@
 package dev.lockstep.study.query;
 
 import dev.lockstep.data.Varints;
-import dev.lockstep.measure.RecordedRequest;
-import dev.lockstep.measure.RecordedRequest.Ending;
-import dev.lockstep.measure.RunRecorder;
+import dev.lockstep.measure.recording.RecordedRequest;
+import dev.lockstep.measure.recording.RecordedRequest.Ending;
+import dev.lockstep.measure.recording.RunRecorder;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.ProtocolEvent;
 import java.util.LinkedHashMap;

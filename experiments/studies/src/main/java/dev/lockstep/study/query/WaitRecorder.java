@@ -1,6 +1,6 @@
 package dev.lockstep.study.query;
 
-import dev.lockstep.measure.RunRecorder;
+import dev.lockstep.measure.recording.RunRecorder;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.Message;
 

@@ -1,7 +1,7 @@
 package dev.lockstep.study.real;
 
-import dev.lockstep.measure.Availability;
-import dev.lockstep.measure.LeaseMeasure;
+import dev.lockstep.measure.availability.Availability;
+import dev.lockstep.measure.availability.LeaseMeasure;
 import dev.lockstep.metric.MetricValues;
 import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.results.ReportNumbers;

@@ -1,7 +1,7 @@
 package dev.lockstep.study.real;
 
 import com.google.common.collect.Lists;
-import dev.lockstep.measure.NodeRoles;
+import dev.lockstep.measure.recording.NodeRoles;
 import dev.lockstep.metric.MetricLabel;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.Metrics;

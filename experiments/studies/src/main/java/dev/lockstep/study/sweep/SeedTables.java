@@ -3,7 +3,7 @@ package dev.lockstep.study.sweep;
 import com.google.common.collect.ImmutableMap;
 import dev.lockstep.analysis.QuantileEstimate;
 import dev.lockstep.data.NumberFormats;
-import dev.lockstep.measure.Access;
+import dev.lockstep.measure.latency.Access;
 import dev.lockstep.metric.MetricLabel;
 import dev.lockstep.page.Prose;
 import dev.lockstep.protocol.Metric;
