@@ -81,7 +81,8 @@ class CanaryMatrixTest {
 
         assertFails(entry, entry.test(bounded), "convergence");
         assertThat(entry.test(subject(entry, Defect.NEVER_CONVERGES)).text())
-                .containsPattern("(?i)not enabled\\W+convergence|convergence\\W+(status\\W+)?not.run");
+                .containsPattern(
+                        "(?i)not enabled\\W+convergence|convergence\\W+(status\\W+)?not.run|convergence[^<]*</th><td>not enabled");
     }
 
     @Test

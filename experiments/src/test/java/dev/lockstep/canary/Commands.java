@@ -196,7 +196,11 @@ final class Commands {
                 String state = job.path("state").asString("");
                 if (!List.of("WAITING", "RUNNING").contains(state)) {
                     assertThat(state).as(job.toString()).isIn("HELD", "FAILED", "UNDECIDED");
-                    return new Report(state.equals("FAILED"), job.toString(), !state.equals("UNDECIDED"));
+                    URI page = api.resolve(job.get("report").asString() + "&token=" + server.token());
+                    String report = CLIENT.send(
+                                    HttpRequest.newBuilder(page).build(), HttpResponse.BodyHandlers.ofString())
+                            .body();
+                    return new Report(state.equals("FAILED"), job + report, !state.equals("UNDECIDED"));
                 }
                 request = HttpRequest.newBuilder(api.resolve(
                                 "job?from=1000&id=" + job.get("id").asString("") + "&token=" + server.token()))

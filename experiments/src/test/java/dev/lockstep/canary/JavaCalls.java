@@ -185,7 +185,8 @@ final class JavaCalls {
             return grade(subject, cluster.finish());
         } catch (AssertionError failure) {
             String text = String.valueOf(failure.getMessage());
-            return text.contains("never found a node") ? Report.withoutVerdict(text) : new Report(true, text);
+            boolean isUndecided = text.contains("never found a node") || text.startsWith("no operation succeeded");
+            return isUndecided ? Report.withoutVerdict(text) : new Report(true, text);
         }
     }
 

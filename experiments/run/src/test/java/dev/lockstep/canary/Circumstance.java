@@ -80,7 +80,8 @@ record Circumstance(@Nullable Disturbance cause, Place place, String changes) {
             case BARE_QUORUM -> "network={ordering: DATAGRAM, loss: 0.01}; faults=[crash: {node: 5, at: 2s}]";
             case BANDWIDTH_LIMIT -> "faults=[degrade: {from: [3, 4, 5], at: 2s, bandwidth: 1kbps}]";
             case THROTTLED_TRANSFER -> THROTTLE + "100}; faults=[crash: {node: 5, at: 1s, lasts: 6s}]";
-            case SLOW_HOP, OVERLOAD -> "overrides=[{nodes: [3, 4, 5], costs: {receiveMessage: 100ms}}]";
+            // with over 25 ms, the heartbeats alone would overload the leader, and that group would rightly fail
+            case SLOW_HOP, OVERLOAD -> "overrides=[{nodes: [3, 4, 5], costs: {receiveMessage: 20ms}}]";
             case UNSUPPORTED_KIND, LOAD_SHEDDING, SHARED_MACHINE, REAL_THREADS, FULL_QUEUE -> "";
         };
     }

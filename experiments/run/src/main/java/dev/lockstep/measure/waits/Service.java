@@ -185,18 +185,22 @@ public final class Service {
             return List.of();
         }
         disturbances.complete(nowNanos, servedSeconds);
-        String promise = disturbances.whyNothingIsOwed();
-        String doubt = promise != null ? promise : disturbances.load().whyOverloadIsUnknown();
-        Stream<Finding> starved = starvation
-                .findings(disturbances)
-                .map(found -> new Finding(
-                        found.violation(),
-                        doubt == null && found.isWithinBound()
-                                ? "the bound of the protocol or of the link model is longer"
-                                : doubt));
+        Stream<Finding> starved = starvation.findings(disturbances).map(found -> {
+            String doubt = doubt(found.hasFailures());
+            return new Finding(
+                    found.violation(),
+                    doubt == null && found.isWithinBound()
+                            ? "the bound of the protocol or of the link model is longer"
+                            : doubt);
+        });
         Stream<Finding> failed = failures.violation(disturbances, this::isSupported).stream()
-                .map(violation -> new Finding(violation, doubt));
+                .map(violation -> new Finding(violation, doubt(true)));
         return Stream.concat(starved, failed).toList();
+    }
+
+    private @Nullable String doubt(boolean hasFailed) {
+        String promise = disturbances.whyNothingIsOwed(hasFailed);
+        return promise != null ? promise : disturbances.load().whyOverloadIsUnknown();
     }
 
     /** Returns whether requests succeeded, none failed, and none has been pending for over a second or a tenth of the run. */
@@ -304,7 +308,7 @@ public final class Service {
                 .nodes(failure.request().client());
         String doubt = disturbances.staysBeyondClaims()
                 ? "faults that cannot heal are beyond the protocol's claims"
-                : disturbances.whyNothingIsOwed();
+                : disturbances.whyNothingIsOwed(!failure.isPending());
         if (doubt == null && failure.wasInProgress()) {
             doubt = "that request alone kept a node saturated for longer than its client waits";
         } else if (doubt == null && succeeded == 0 && probes.hasQueues()) {

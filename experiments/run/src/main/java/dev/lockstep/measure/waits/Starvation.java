@@ -42,6 +42,7 @@ final class Starvation {
      * @param idleNanos the long gaps between its requests
      * @param isBlocked whether the client neither had another success meanwhile, nor sent a request after such a gap
      * @param isFirst whether the wait began before the first success of the group
+     * @param hasFailures whether any of its requests failed or was given up
      */
     private record LongWait(
             SentRequest first,
@@ -49,10 +50,11 @@ final class Starvation {
             long untilNanos,
             long idleNanos,
             boolean isBlocked,
-            boolean isFirst) {}
+            boolean isFirst,
+            boolean hasFailures) {}
 
     /** A violation, which proves nothing if it is within the protocol's own bound. */
-    record Finding(InvariantViolation violation, boolean isWithinBound) {}
+    record Finding(InvariantViolation violation, boolean isWithinBound, boolean hasFailures) {}
 
     Starvation(Cluster group, ProgressLimits limits) {
         this.firstClient = group.replicas();
@@ -94,7 +96,8 @@ final class Starvation {
                         untilNanos(nowNanos),
                         idleNanos,
                         isBlocked,
-                        first.startNanos < firstServedNanos));
+                        first.startNanos < firstServedNanos,
+                        failedNanos > first.startNanos));
             }
         }
 
@@ -220,6 +223,7 @@ final class Starvation {
         return new Finding(
                 violation,
                 limits.chosenLimit().isEmpty()
-                        && nanos <= disturbances.limitNanos(limits.worstCaseLimit(), client, fromNanos, untilNanos));
+                        && nanos <= disturbances.limitNanos(limits.worstCaseLimit(), client, fromNanos, untilNanos),
+                wait.hasFailures);
     }
 }

@@ -114,16 +114,21 @@ public final class ScenarioLimits implements ProgressLimits {
         if (fault instanceof NodeFault.Clock clock) {
             return clock.step().abs().compareTo(SLIGHT_CLOCK_STEP) <= 0
                     && Math.abs(clock.driftPartsPerMillion()) <= SLIGHT_DRIFT_PARTS_PER_MILLION;
+        } else if (fault instanceof NodeFault.Slow slow) {
+            // if it saturates the node, that is a disturbance of its own
+            double added = Math.max(slow.cpuFactor(), slow.diskFactor()) - 1;
+            return isSlightDelay(
+                    added * (double) timeouts.get().environment.hop().toNanos());
         }
         return fault instanceof LinkFault.Degrade links
                 && links.loss() + links.corrupt() == 0
                 && links.bandwidth() == null
-                && timeouts.get()
-                                .environment
-                                .addedDelay(fault)
-                                .multipliedBy(SLIGHT_DELAYS_PER_REACTION)
-                                .compareTo(reactionTime())
-                        < 0;
+                && isSlightDelay(
+                        (double) timeouts.get().environment.addedDelay(fault).toNanos());
+    }
+
+    private boolean isSlightDelay(double nanos) {
+        return nanos * SLIGHT_DELAYS_PER_REACTION < (double) reactionTime().toNanos();
     }
 
     @Override
