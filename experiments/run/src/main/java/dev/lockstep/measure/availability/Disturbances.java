@@ -146,7 +146,7 @@ public final class Disturbances implements Observer {
                 || !links.servesAClient(ids.within(leaders[group]), needed);
     }
 
-    /** Returns when the first fault at or after a time began, or {@link Availability#NEVER}. */
+    /** Returns when the first fault at or after a time began, or {@link ObservedPeriod#NEVER}. */
     long firstFaultFrom(long timeNanos) {
         Long fault = faultsNanos.ceiling(timeNanos);
         return fault == null ? ObservedPeriod.NEVER : fault;

@@ -6,7 +6,7 @@ import dev.lockstep.node.Internal;
 /**
  * A wait of a whole group that exceeds its {@link WaitLimits}.
  *
- * @param resumedNanos the time of the group's next success, or {@link Availability#NEVER}; later than {@code untilNanos} if the
+ * @param resumedNanos the time of the group's next success, or {@link ObservedPeriod#NEVER}; later than {@code untilNanos} if the
  *     clients went idle
  */
 @Internal

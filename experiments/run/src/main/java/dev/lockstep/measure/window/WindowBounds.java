@@ -102,7 +102,7 @@ public final class WindowBounds {
         return load;
     }
 
-    /** Returns when the window opens unless something else happens first, or {@link Availability#NEVER} if that is unknown. */
+    /** Returns when the window opens unless something else happens first, or {@link ObservedPeriod#NEVER} if that is unknown. */
     public long openingNanos() {
         if (openedNanos != NEVER) {
             return openedNanos;
