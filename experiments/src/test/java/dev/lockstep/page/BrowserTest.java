@@ -130,7 +130,7 @@ class BrowserTest {
         Browser reader = open(written(new Page("Colours", "", List.of(charts))), 1280, false);
 
         String fills = "new Set([...document.querySelector('.plot').querySelectorAll('path')]"
-                + ".map(path => path.getAttribute('fill')).filter(fill => PALETTES.light.includes(fill))).size";
+                + ".map(path => path.getAttribute('fill')).filter(fill => ['#0072B2', '#D55E00', '#009E73'].includes(fill))).size";
         assertThat(reader.evaluate(fills).asInt(0)).isEqualTo(1);
     }
 

@@ -39,7 +39,7 @@ public final class UndecidedText {
                 .collect(Collectors.groupingBy(Undecided::check, LinkedHashMap::new, Collectors.toList()))
                 .forEach((name, parts) -> {
                     List<Undecided> stated = names.keySet().stream()
-                            .filter(earlier -> covers(earlier, parts))
+                            .filter(earlier -> haveOneReason(earlier, parts))
                             .findFirst()
                             .orElse(parts);
                     names.computeIfAbsent(stated, _ -> new ArrayList<>()).add(name);
@@ -50,11 +50,10 @@ public final class UndecidedText {
         return bySubject;
     }
 
-    /** Only the first check of a run has the faults that exceed the fault model, after the reason that it shares with others. */
-    private static boolean covers(List<Undecided> earlier, List<Undecided> later) {
+    private static boolean haveOneReason(List<Undecided> earlier, List<Undecided> later) {
         return earlier.size() == 1
                 && later.size() == 1
-                && (earlier.getFirst().text() + ";").startsWith(later.getFirst().text() + ";");
+                && earlier.getFirst().text().equals(later.getFirst().text());
     }
 
     /** Summarizes the undecided checks of many runs: one line per check and reason, naming the first affected run. */

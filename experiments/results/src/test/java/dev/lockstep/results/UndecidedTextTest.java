@@ -28,13 +28,13 @@ class UndecidedTextTest {
     @Test
     void checksWithOneReasonShareALine() {
         List<Undecided> checks = List.of(
-                new Undecided("safety", "the run", 0, "too many are faulty; nodes 0 and 1"),
+                new Undecided("safety", "the run", 0, "too many are faulty"),
                 new Undecided("progress", "the run", 0, "too many"),
                 new Undecided("reads", "the run", 0, "too many are faulty"));
 
         assertThat(UndecidedText.lines(checks))
                 .containsExactly(
-                        "safety, reads are undecided for the run: too many are faulty; nodes 0 and 1",
+                        "safety, reads are undecided for the run: too many are faulty",
                         "progress is undecided for the run: too many");
     }
 
