@@ -5,7 +5,6 @@ import static dev.lockstep.node.TimeUnits.ONE_SECOND_NANOS;
 
 import com.google.common.primitives.Longs;
 import dev.lockstep.measure.Deadline;
-import dev.lockstep.measure.availability.Availability;
 import dev.lockstep.measure.availability.Disturbances;
 import dev.lockstep.node.Internal;
 import dev.lockstep.workload.LoadPeriods;
