@@ -212,6 +212,37 @@ class CalmPhaseTest {
     }
 
     @Test
+    void impatientClientsExplainFailuresButNoRequestThatStaysPending() {
+        String impatient = "protocol=neglectful-raft; options.raft.giveUpAfter=50ms; network.topology.mesh.delay=6ms;"
+                + " options.victims=READS; options.from=5s; ";
+
+        assertThat(progress(impatient + "options.rejects=false").status()).isEqualTo(FAILED);
+        assertThat(progress(impatient + "options.rejects=true").status()).isEqualTo(UNDECIDED);
+    }
+
+    @Test
+    void aSlightSlowdownExcusesNoFailures() {
+        String failures = "options={victims: ALL, fails: true, from: 4s, until: 7s}; ";
+
+        assertThat(progress(failures + "faults=[slow: {node: 0, at: 0s, diskFactor: 2}]")
+                        .status())
+                .isEqualTo(FAILED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"protocol=raft", "protocol=pbft; nodes=4", "protocol=gossip"})
+    void aCorrectStorePassesOnBothSidesOfASlightSlowdown(String protocol) {
+        for (String network : List.of("{}", "{latency: 40ms, loss: 0.02}", "{latency: 300ms}")) {
+            for (double factor : List.of(1.1, 2.0, 10.0)) {
+                String slow = "slow: {node: all, at: 0s, cpuFactor: %s, diskFactor: %s}".formatted(factor, factor);
+                String changes = protocol + "; duration=20s; network=" + network + "; faults=[" + slow + "]";
+
+                assertThat(progress(changes).status()).as(changes).isEqualTo(PASSED);
+            }
+        }
+    }
+
+    @Test
     void aPhaseThatDoesNotEndIsCutAndUndecided() {
         CheckResult check = progress("options={victims: ALL, from: 7s, until: 100h}; checks.watchdog=5h");
 
