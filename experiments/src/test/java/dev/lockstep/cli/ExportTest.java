@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** {@code --export} and {@code --every}. In a command, {@code ~} stands for the temporary directory. */
@@ -346,6 +347,60 @@ class ExportTest {
         assertThat(column("use.csv", "role")).contains("leader", "follower");
         assertThat(directory.resolve("bytes.html")).content().contains("leader");
         assertThat(directory.resolve("cdf.html")).content().contains("client", "odd");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"run ~s.yaml", "run ~s.yaml --seeds 2", "sweep ~s.yaml --seeds 2", "compare ~s.yaml --arm nodes=5 --seeds 2"})
+    void theJsonHasTheTableOfBy(String command) throws IOException {
+        JsonNode rows = tableOfBy(command + " --by role --measure messages --report ~page.md");
+
+        assertThat(rows.findValuesAsString("role")).contains("leader", "follower", "client");
+        assertThat(rows).allSatisfy(row -> assertThat(row.at("/values/messages/value").asDouble()).isPositive());
+        assertThat(directory.resolve("page.md")).content().containsOnlyOnce("## By role");
+    }
+
+    @Test
+    void aGroupsLatencyIsUnreliableIfItDependsOnTheLeadersRegion() throws IOException {
+        Files.writeString(directory.resolve("s.yaml"), """
+                protocol: raft
+                nodes: 3
+                network: {topology: {regions: {names: [us-east-1, us-east-2, us-west-2]}}}
+                workload: {openLoop: {rate: 30}}
+                duration: 5s
+                """);
+
+        JsonNode rows = tableOfBy("sweep ~s.yaml --seeds 3 --by region --measure latency.p50,messages");
+
+        assertThat(marks(rows, "latencyP50Millis")).containsExactly("unreliable", "unreliable", "unreliable");
+        assertThat(marks(rows, "messages")).containsOnly("");
+        assertThat(errors()).contains("* unreliable interval: the value depends on the region");
+    }
+
+    @Test
+    void aGroupHasOnlyTheCliffsOfItsOwnRequests() throws IOException {
+        // the median of all requests is near the gap between fast reads and slow writes
+        Files.writeString(directory.resolve("s.yaml"), """
+                protocol: raft
+                nodes: 3
+                options: {reads: {mode: LEASE}}
+                disk: {fsync: 10ms}
+                workload: {openLoop: {rate: 50}, readShare: 0.5}
+                duration: 5s
+                """);
+        String sweep = "sweep ~s.yaml --seeds 3 --measure latency.p50 --by ";
+
+        assertThat(marks(tableOfBy(sweep + "role"), "latencyP50Millis")).containsExactly("unreliable");
+        assertThat(marks(tableOfBy(sweep + "kind"), "latencyP50Millis")).containsExactly("", "");
+    }
+
+    private JsonNode tableOfBy(String command) {
+        return LockstepMapper.json().readTree(execute(0, command + " --json")).at("/tables/by/rows");
+    }
+
+    private static List<String> marks(JsonNode rows, String metric) {
+        return rows.findValues(metric).stream()
+                .map(value -> value.path("mark").asString(""))
+                .toList();
     }
 
     @Test

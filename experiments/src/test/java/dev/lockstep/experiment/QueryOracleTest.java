@@ -302,7 +302,7 @@ class QueryOracleTest {
         recorders.forEach(run::record);
         RunResult result = run.execute(ProgressListener.NONE);
         for (int i = 0; i < tables.size(); i++) {
-            tables.get(i).add(Map.of(), result, recorders.get(i));
+            tables.get(i).add(Map.of(), run.scenario(), result, recorders.get(i));
         }
         return result;
     }

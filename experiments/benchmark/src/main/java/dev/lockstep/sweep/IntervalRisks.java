@@ -131,7 +131,7 @@ record IntervalRisks(List<String> causes, Map<String, Double> cliffMillis) {
                 value.value(), value.isLowerBound(), cliffMillis.getOrDefault(overall, 0.0), dependsOnLeader(name));
     }
 
-    private boolean dependsOnLeader(String metric) {
+    boolean dependsOnLeader(String metric) {
         return (causes.contains(LEADER_LATENCY) && metric.contains("Millis"))
                 || (causes.contains(LEADER_THROUGHPUT) && metric.contains(RunFigures.OPERATIONS_PER_SECOND));
     }

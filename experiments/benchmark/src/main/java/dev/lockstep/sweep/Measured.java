@@ -6,6 +6,7 @@ import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
 import java.util.Map;
 import java.util.function.DoubleBinaryOperator;
+import java.util.function.Predicate;
 
 /**
  * The value of a metric in one run, with what the run shows about the values of other seeds. It is no
@@ -60,6 +61,11 @@ public record Measured(double value, boolean isLowerBound, double cliff, boolean
     /** Returns the metrics of a run by name, in the order of {@link RunFigures}. */
     public static Map<String, Measured> allOf(Scenario scenario, RunResult result) {
         return IntervalRisks.of(scenario, result).observations(RunFigures.of(result));
+    }
+
+    /** Returns a test of whether a metric depends on the region in which a run elected its leader. */
+    public static Predicate<String> dependingOnLeader(Scenario scenario, RunResult result) {
+        return IntervalRisks.of(scenario, result)::dependsOnLeader;
     }
 
     /** Returns the metrics of a run of a sweep. */

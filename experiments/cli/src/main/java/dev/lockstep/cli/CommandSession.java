@@ -248,7 +248,7 @@ public final class CommandSession {
         }
         outcome.fingerprint().ifPresent(combined -> fingerprint = combined);
         if (isJson()) {
-            printJson(OutcomeJson.of(outcome));
+            printJson(OutcomeJson.of(reports.completed(outcome)));
             outcome.findings().forEach(err()::println);
         } else {
             OutcomeText.print(outcome, out(), layout(), "--verbose", this::colored);

@@ -20,6 +20,7 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.study.query.RecordedRuns;
 import dev.lockstep.study.real.ReplicaResources;
 import dev.lockstep.sweep.EventExport;
+import dev.lockstep.views.OutcomeJson;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -28,6 +29,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -197,7 +199,7 @@ public final class Exports implements AutoCloseable {
         tables.forEach((kind, table) -> {
             MetricRecorder recorder = table.recorder.apply(scenario);
             run.accept(recorder);
-            capture.additions.add(result -> attempt(kind, () -> table.rows.add(cell, result, recorder)));
+            capture.additions.add(result -> attempt(kind, () -> table.rows.add(cell, scenario, result, recorder)));
         });
         streams.forEach((target, stream) -> {
             EventExport.Part part = stream.part(cell);
@@ -274,30 +276,39 @@ public final class Exports implements AutoCloseable {
         session.messages().flush();
     }
 
-    /** Returns the tables of {@code --by}; none after Ctrl-C. */
-    private List<Frame> parts() {
+    /** Returns the tables of {@code --by} under their names in JSON; none after Ctrl-C. */
+    private Map<String, Frame> parts() {
         Table table = tables.get(ExportOption.Kind.TABLE);
-        return table == null || session.isInterrupted()
-                ? List.of()
-                : Stream.concat(Stream.ofNullable(resources), Stream.of(table.rows.frame()))
-                        .filter(rows -> !rows.rows().isEmpty())
-                        .toList();
+        Map<String, Frame> byName = new LinkedHashMap<>();
+        if (table != null && !session.isInterrupted()) {
+            Optional.ofNullable(resources).ifPresent(rows -> byName.put("resourcesBy", rows));
+            byName.put("by", table.rows.frame());
+            byName.values().removeIf(rows -> rows.rows().isEmpty());
+        }
+        return byName;
     }
 
     private void addParts(Outcome outcome) {
         addPending.run();
         List<String> groups = new ArrayList<>(List.of("node", "kind"));
         groups.addAll(parts.labelNames());
-        for (Frame rows : parts()) {
+        Map<String, Object> asJson = new LinkedHashMap<>();
+        parts().forEach((name, rows) -> {
             String heading =
                     rows.labels().stream().filter(groups::contains).collect(Collectors.joining(" and ", "By ", ""));
-            outcome.detail(heading, heading, rows.means());
+            Frame means = rows.means();
+            outcome.detail(name, heading, means);
+            asJson.put(name, OutcomeJson.of(means));
+        });
+        if (outcome.isOfOneRun() && !asJson.isEmpty()) {
+            // the JSON of one run omits the tables of its page
+            outcome.fields(Map.of("tables", asJson));
         }
     }
 
     private void printParts() {
         // the notes follow the files
-        parts().stream()
+        parts().values().stream()
                 .map(rows -> rows.explained(List.of(), List.of()).means())
                 .forEach(means -> {
                     session.messages().println();

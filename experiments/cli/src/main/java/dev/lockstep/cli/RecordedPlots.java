@@ -134,7 +134,7 @@ final class RecordedPlots {
         return new Source(plot, rows::frame, drawing, (cell, scenario, run) -> {
             MetricRecorder recorder = new MetricRecorder(split, columns.of(scenario));
             run.accept(recorder);
-            return result -> rows.add(cell, result, recorder);
+            return result -> rows.add(cell, scenario, result, recorder);
         });
     }
 

@@ -55,6 +55,7 @@ public final class ReportFiles {
     private final PlotOption plots = new PlotOption();
     private final TableEdits edits = new TableEdits();
     private final Set<Path> failed = new HashSet<>();
+    private final Set<Outcome> completed = new HashSet<>();
     private boolean mayDropFigures;
     private int failure = ExitCode.HELD;
     private List<String> verdicts = List.of();
@@ -264,9 +265,17 @@ public final class ReportFiles {
                 List.of());
     }
 
-    /** Sets what adds tables to the next outcome, after it was printed and before its page is built. */
+    /** Sets what adds tables to the JSON and the page of the next outcome, but not to its text. */
     void completeWith(Consumer<Outcome> addition) {
         completion = addition;
+    }
+
+    /** Adds the tables of {@link #completeWith} to an outcome, unless it has them already. */
+    public Outcome completed(Outcome outcome) {
+        if (completed.add(outcome)) {
+            completion.accept(outcome);
+        }
+        return outcome;
     }
 
     // After the runs
@@ -277,8 +286,7 @@ public final class ReportFiles {
      * @param pageOf builds the page from the command line that reproduces it; called only for a file or the run database
      */
     public void write(Outcome outcome, Function<String, Page> pageOf) {
-        verdicts = outcome.badVerdicts();
-        completion.accept(outcome);
+        verdicts = completed(outcome).badVerdicts();
         completion = _ -> {};
         writePages(pageOf);
         for (Path file : files()) {

@@ -418,7 +418,7 @@ final class TerminalSession implements ExperimentSession {
     }
 
     private void printJson(@Nullable ShownResult result, Object value) {
-        Outcome outcome = verdict(result).json(() -> value);
+        Outcome outcome = session.reports().completed(verdict(result).json(() -> value));
         session.printJson(OutcomeJson.of(interruption.isEmpty() ? outcome : outcome.interrupted(interruption)));
     }
 

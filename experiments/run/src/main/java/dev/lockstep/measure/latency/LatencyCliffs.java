@@ -50,7 +50,7 @@ public final class LatencyCliffs {
     }
 
     /** Returns the height of the cliff next to any percentile, if it has one. */
-    static OptionalDouble at(double percent, CensoredLatency latency) {
+    public static OptionalDouble at(double percent, CensoredLatency latency) {
         LatencySummary summary = latency.summary();
         return latency.percentileMillis(percent)
                 .filter(value -> !isNarrow(summary))

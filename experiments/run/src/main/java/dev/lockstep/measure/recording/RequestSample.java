@@ -1,6 +1,7 @@
 package dev.lockstep.measure.recording;
 
 import dev.lockstep.measure.latency.CensoredLatency;
+import dev.lockstep.measure.latency.LatencyCliffs;
 import dev.lockstep.measure.latency.LatencyPercentile;
 import dev.lockstep.measure.latency.LatencySample;
 import dev.lockstep.measure.latency.LatencyStatistic;
@@ -77,7 +78,7 @@ public final class RequestSample {
             values.put(SUCCEEDED, succeeded / decided);
             values.put(FAILED, (decided - succeeded) / decided);
             values.put(ABANDONED, abandoned / decided);
-            CensoredLatency latency = CensoredLatency.of(served.recorded(), unserved.recorded(), inFlight.recorded());
+            CensoredLatency latency = latency();
             for (LatencyStatistic statistic : LatencyStatistic.values()) {
                 boolean isBound = latency.lowerBounds().contains(statistic.metric());
                 values.put(statistic.metric(), LowerBound.when(isBound, statistic.of(latency.summary())));
@@ -88,5 +89,25 @@ public final class RequestSample {
             }
         }
         return values;
+    }
+
+    /** Returns the height in milliseconds of the cliff next to each latency percentile that has one. */
+    public Map<String, Double> cliffs(List<LatencyPercentile> percentiles) {
+        if (succeeded == 0) {
+            return Map.of();
+        }
+        CensoredLatency latency = latency();
+        Map<String, Double> heights = new HashMap<>();
+        LatencyCliffs.of(latency.summary(), latency.served())
+                .forEach((statistic, height) -> heights.put(statistic.metric(), height));
+        for (LatencyPercentile percentile : percentiles) {
+            LatencyCliffs.at(percentile.percent().doubleValue(), latency)
+                    .ifPresent(height -> heights.put(percentile.name(), height));
+        }
+        return heights;
+    }
+
+    private CensoredLatency latency() {
+        return CensoredLatency.of(served.recorded(), unserved.recorded(), inFlight.recorded());
     }
 }
