@@ -350,12 +350,20 @@ class ExportTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"run ~s.yaml", "run ~s.yaml --seeds 2", "sweep ~s.yaml --seeds 2", "compare ~s.yaml --arm nodes=5 --seeds 2"})
+    @ValueSource(
+            strings = {
+                "run ~s.yaml",
+                "run ~s.yaml --seeds 2",
+                "sweep ~s.yaml --seeds 2",
+                "compare ~s.yaml --arm nodes=5 --seeds 2"
+            })
     void theJsonHasTheTableOfBy(String command) throws IOException {
         JsonNode rows = tableOfBy(command + " --by role --measure messages --report ~page.md");
 
         assertThat(rows.findValuesAsString("role")).contains("leader", "follower", "client");
-        assertThat(rows).allSatisfy(row -> assertThat(row.at("/values/messages/value").asDouble()).isPositive());
+        assertThat(rows)
+                .allSatisfy(row ->
+                        assertThat(row.at("/values/messages/value").asDouble()).isPositive());
         assertThat(directory.resolve("page.md")).content().containsOnlyOnce("## By role");
     }
 

@@ -204,7 +204,9 @@ public final class Query {
                 .sum());
         scenarios().forEach(scenario -> requireFreeNames(scenario, metrics));
         Stream.of(metrics).forEach(this::requireEmitted);
-        execute(source -> table.newRecorder(), run -> table.add(run.source.cell, run.source.scenario, run.result, run.recorder));
+        execute(
+                source -> table.newRecorder(),
+                run -> table.add(run.source.cell, run.source.scenario, run.result, run.recorder));
         return new DataTable(table, scenarios());
     }
 
