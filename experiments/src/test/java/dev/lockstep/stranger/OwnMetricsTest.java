@@ -203,19 +203,19 @@ class OwnMetricsTest {
                 new Edit(
                         "RumorProtocol.java",
                         "return RumorMetrics.ALL;",
-                        "return List.of(dev.lockstep.metric.Signal.of(RumorEvent.Injected.class).sum(\"injected\"));"));
+                        "return List.of(dev.lockstep.metric.Signal.of(RumorEvent.Injected.class).sum(\"wholeRun.injected\"));"));
         copy.run(() -> {
             Scenario scenario =
                     Scenario.fromYaml("{protocol: counting, duration: 9s, workload: {openLoop: {rate: 5, stop: 3s}}}");
             RunResult result = Runner.run(scenario, 1);
-            assertThat(result.measures().get("injected").longValue())
+            assertThat(result.measures().get("wholeRun.injected").longValue())
                     .isPositive()
                     .isEqualTo(result.operations().succeeded() + 1); // and the initial rumor
-            Metric listed = MetricRegistry.of(scenario).require("injected");
+            Metric listed = MetricRegistry.of(scenario).require("wholeRun.injected");
             Experiment.of(scenario)
                     .seeds(1, 1)
                     .measure(listed)
-                    .threshold("injected>0")
+                    .threshold("wholeRun.injected>0")
                     .run()
                     .assertPassed();
             assertThatThrownBy(() -> Experiment.of(scenario)
