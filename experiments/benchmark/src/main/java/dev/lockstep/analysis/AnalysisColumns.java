@@ -4,6 +4,8 @@ import dev.lockstep.comparison.ControlComparison;
 import dev.lockstep.comparison.Difference;
 import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.CellColumns;
+import dev.lockstep.sweep.Interval;
+import dev.lockstep.sweep.QuantileEstimate;
 import dev.lockstep.sweep.SweepPlan;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,5 +1,6 @@
 package dev.lockstep.analysis;
 
+import dev.lockstep.sweep.Interval;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import org.apache.commons.math3.distribution.NormalDistribution;

@@ -1,6 +1,8 @@
 package dev.lockstep.analysis;
 
 import dev.lockstep.sweep.Cell;
+import dev.lockstep.sweep.Interval;
+import dev.lockstep.sweep.QuantileEstimate;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -3,6 +3,8 @@ package dev.lockstep.analysis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.sweep.Estimate;
+import dev.lockstep.sweep.Interval;
+import dev.lockstep.sweep.QuantileEstimate;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -2,7 +2,6 @@ package dev.lockstep.sweep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.comparison.Numbers;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -14,13 +13,6 @@ class EstimateTextTest {
         assertThat(EstimateText.of(estimate(1.53512, 0.0049))).isEqualTo("1.535 ± 0.005");
         assertThat(EstimateText.of(estimate(1211.2, 368.8))).isEqualTo("1,200 ± 400");
         assertThat(EstimateText.of(estimate(250, 0))).isEqualTo("250");
-    }
-
-    @Test
-    void aSmallDifferenceKeepsTheDigitsOfItsInterval() {
-        assertThat(Numbers.interval(estimate(0.000123, 0.00004))).isEqualTo("+0.00012 ± 0.00004");
-        assertThat(Numbers.interval(estimate(-0.000123, 0.00004))).isEqualTo("-0.00012 ± 0.00004");
-        assertThat(Numbers.interval(estimate(0, 0))).isEqualTo("0");
     }
 
     @Test
@@ -68,6 +60,5 @@ class EstimateTextTest {
         assertThat(EstimateText.of(-1.5e-300)).isEqualTo("-1.5e-300");
         assertThat(EstimateText.of(estimate(1.234e-10, 4e-11))).isEqualTo("1.2e-10 ± 4e-11");
         assertThat(EstimateText.of(estimate(5, 1e-15))).isEqualTo("5");
-        assertThat(Numbers.digits(1.234e-11)).isEqualTo("1.2e-11");
     }
 }

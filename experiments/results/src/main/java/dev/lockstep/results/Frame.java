@@ -2,7 +2,6 @@ package dev.lockstep.results;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.Lists;
-import dev.lockstep.analysis.QuantileEstimate;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.node.Internal;
@@ -15,6 +14,7 @@ import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.Measured;
 import dev.lockstep.sweep.MetricSample;
 import dev.lockstep.sweep.NumericAxis;
+import dev.lockstep.sweep.QuantileEstimate;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collection;

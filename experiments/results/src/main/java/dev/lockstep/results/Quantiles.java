@@ -1,9 +1,9 @@
 package dev.lockstep.results;
 
-import dev.lockstep.analysis.QuantileEstimate;
 import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.Measured;
 import dev.lockstep.sweep.MetricSample;
+import dev.lockstep.sweep.QuantileEstimate;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Arrays;

@@ -1,7 +1,6 @@
 package dev.lockstep.study.sweep;
 
 import com.google.common.collect.ImmutableMap;
-import dev.lockstep.analysis.QuantileEstimate;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.measure.latency.Access;
 import dev.lockstep.metric.MetricLabel;
@@ -18,6 +17,7 @@ import dev.lockstep.study.Frames;
 import dev.lockstep.sweep.CellResult;
 import dev.lockstep.sweep.CellSample;
 import dev.lockstep.sweep.Measured;
+import dev.lockstep.sweep.QuantileEstimate;
 import dev.lockstep.sweep.SweepResult;
 import dev.lockstep.sweep.SweepRun;
 import java.util.HashMap;

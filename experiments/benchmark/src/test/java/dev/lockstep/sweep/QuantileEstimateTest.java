@@ -1,4 +1,4 @@
-package dev.lockstep.analysis;
+package dev.lockstep.sweep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;

@@ -1,8 +1,6 @@
-package dev.lockstep.analysis;
+package dev.lockstep.sweep;
 
 import dev.lockstep.node.Internal;
-import dev.lockstep.sweep.Estimate;
-import dev.lockstep.sweep.Measured;
 import java.util.Arrays;
 import java.util.List;
 import org.apache.commons.math3.distribution.BinomialDistribution;
@@ -36,7 +34,8 @@ public record QuantileEstimate(
     /** Estimates a quantile from a non-empty sample that may include lower bounds. */
     @Internal
     public static QuantileEstimate of(List<Measured> sample, double share) {
-        QuantileEstimate lowest = of(Samples.numbers(sample), share);
+        QuantileEstimate lowest =
+                of(sample.stream().mapToDouble(Measured::value).toArray(), share);
         QuantileEstimate highest =
                 of(sample.stream().mapToDouble(Measured::highestPossible).toArray(), share);
         return lowest.equals(highest)
@@ -52,7 +51,8 @@ public record QuantileEstimate(
     }
 
     /** Estimates a quantile from a non-empty sample. */
-    static QuantileEstimate of(double[] values, double share) {
+    @Internal
+    public static QuantileEstimate of(double[] values, double share) {
         double[] sorted = values.clone();
         Arrays.sort(sorted);
         Percentile percentile = new Percentile().withEstimationType(EstimationType.R_7);

@@ -1,7 +1,6 @@
-package dev.lockstep.analysis;
+package dev.lockstep.sweep;
 
 import dev.lockstep.node.Internal;
-import dev.lockstep.sweep.Estimate;
 
 /**
  * A 95% confidence interval.
