@@ -28,6 +28,7 @@
     <module>protocols</module>
     <module>experiments/distribution/version</module>
     <module>experiments/run</module>
+    <module>experiments/sweep</module>
     <module>experiments/benchmark</module>
     <module>experiments/explain</module>
     <module>experiments/search</module>
@@ -249,6 +250,11 @@
       <dependency>
         <groupId>dev.lockstep</groupId>
         <artifactId>explain</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.lockstep</groupId>
+        <artifactId>sweep</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -13,7 +13,7 @@
 
   <artifactId>benchmark</artifactId>
   <name>Lockstep benchmark</name>
-  <description>Studies over many runs: sweeps, comparisons, capacity, tuning, benchmark suites and their recording.</description>
+  <description>Studies over many runs: comparisons, capacity, tuning, benchmark suites and their recording.</description>
 
   <properties>
     <laws.phase>none</laws.phase>
@@ -24,19 +24,11 @@
   <dependencies>
     <dependency>
       <groupId>dev.lockstep</groupId>
-      <artifactId>run</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>tools.jackson.dataformat</groupId>
-      <artifactId>jackson-dataformat-csv</artifactId>
+      <artifactId>sweep</artifactId>
     </dependency>
     <dependency>
       <groupId>com.google.guava</groupId>
       <artifactId>guava</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-jexl3</artifactId>
     </dependency>
     <dependency>
       <groupId>org.apache.commons</groupId>
@@ -51,6 +43,12 @@
     <dependency>
       <groupId>dev.lockstep</groupId>
       <artifactId>run</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.lockstep</groupId>
+      <artifactId>sweep</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

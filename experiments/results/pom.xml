@@ -22,7 +22,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.lockstep</groupId>
-      <artifactId>benchmark</artifactId>
+      <artifactId>sweep</artifactId>
     </dependency>
     <dependency>
       <groupId>com.google.guava</groupId>

@@ -178,6 +178,15 @@
       </dependency>
       <dependency>
         <groupId>dev.lockstep</groupId>
+        <artifactId>sweep</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <exclusions>
+          <exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>dev.lockstep</groupId>
         <artifactId>benchmark</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>

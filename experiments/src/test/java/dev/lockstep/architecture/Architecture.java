@@ -110,14 +110,14 @@ final class Architecture {
         return rules;
     }
 
-    /** Of the code that runs studies, a view knows only values, their encoding, and what is true of all runs. */
+    /** Of the code that runs sweeps, a view knows only values, their encoding, and what is true of all runs. */
     ArchRule viewsKnowNoStudy() {
         String shared = "Estimate|EstimateText|Measured|MetricSample|CsvRows|LogScale|NumericAxis|RunLog|Thresholds";
         return noClasses()
                 .that()
                 .resideInAPackage(below("views"))
                 .should()
-                .dependOnClassesThat(belongTo(List.of(Product.BENCHMARKING, Product.BUG_SEARCH, Product.REPORTS))
+                .dependOnClassesThat(belongTo(List.of(Product.SWEEPS))
                         .and(describe(
                                 "are not shared", type -> !type.getName().matches(".*\\.(" + shared + ")(\\$.*)?"))));
     }

@@ -14,26 +14,38 @@ enum Product {
     /** Explains one run. */
     EXPLANATION("story debug state", RUN),
 
-    /** Measures and compares many runs. */
-    BENCHMARKING(
-            "sweep runlog recording threshold comparison analysis scorecard saturation"
-                    + " bottleneck tuning calibration bench cost growth",
-            RUN),
-
-    /** Finds and shrinks failing runs. It shares seeds, shards and remote execution with sweeps. */
-    BUG_SEARCH("explore shrink coverage", RUN, BENCHMARKING),
+    /** Executes many runs, and estimates their metrics. */
+    SWEEPS("sweep runlog threshold", RUN),
 
     /** What a study returns. */
-    RESULTS("results page", RUN, BENCHMARKING),
+    RESULTS("results page", RUN, SWEEPS),
 
     /** Shows any result. */
-    VIEWS("views", RUN, BENCHMARKING, RESULTS),
+    VIEWS("views", RUN, SWEEPS, RESULTS),
+
+    /** The studies that measure and compare. */
+    BENCHMARKING(
+            "recording comparison analysis scorecard saturation bottleneck tuning calibration bench cost growth",
+            RUN,
+            SWEEPS),
+
+    /** Finds and shrinks failing runs. It shares seeds, shards and remote execution with sweeps. */
+    BUG_SEARCH("explore shrink coverage", RUN, SWEEPS, BENCHMARKING),
 
     /** Drives studies, and fills their tables. */
-    REPORTS("runner report study experiment", RUN, EXPLANATION, BENCHMARKING, BUG_SEARCH, RESULTS, VIEWS),
+    REPORTS("runner report study experiment", RUN, EXPLANATION, SWEEPS, BENCHMARKING, BUG_SEARCH, RESULTS, VIEWS),
 
     /** The run database, the web interface, and the tools that inspect classes. */
-    LAB("history serve instrument probe doctor", RUN, EXPLANATION, BENCHMARKING, BUG_SEARCH, RESULTS, VIEWS, REPORTS),
+    LAB(
+            "history serve instrument probe doctor",
+            RUN,
+            EXPLANATION,
+            SWEEPS,
+            BENCHMARKING,
+            BUG_SEARCH,
+            RESULTS,
+            VIEWS,
+            REPORTS),
 
     /** Runs whole servers. */
     SERVERS("server", RUN),
@@ -42,17 +54,28 @@ enum Product {
     REAL_IO("tcp disk coding", RUN),
 
     /** Step tests and property tests. */
-    TESTING("cluster property", RUN, EXPLANATION, BENCHMARKING, BUG_SEARCH),
+    TESTING("cluster property", RUN, EXPLANATION, SWEEPS, BUG_SEARCH),
 
     /** Executes sweeps and exploration remotely. It is a service provider, so nothing depends on it. */
-    SPARK("spark", BENCHMARKING, BUG_SEARCH),
+    SPARK("spark", SWEEPS, BUG_SEARCH),
 
     /** The commands, and the files of operation histories. */
     COMMAND_LINE(
-            "cli recorded", RUN, EXPLANATION, BENCHMARKING, BUG_SEARCH, RESULTS, VIEWS, REPORTS, LAB, SERVERS, REAL_IO),
+            "cli recorded",
+            RUN,
+            EXPLANATION,
+            SWEEPS,
+            BENCHMARKING,
+            BUG_SEARCH,
+            RESULTS,
+            VIEWS,
+            REPORTS,
+            LAB,
+            SERVERS,
+            REAL_IO),
 
     /** The built-in experiments. They are service providers, so nothing depends on them. */
-    CATALOG("catalog", RUN, BENCHMARKING, RESULTS, VIEWS, REPORTS, COMMAND_LINE);
+    CATALOG("catalog", RUN, SWEEPS, BENCHMARKING, RESULTS, VIEWS, REPORTS, COMMAND_LINE);
 
     private final List<String> packages;
     private final List<Product> dependencies;

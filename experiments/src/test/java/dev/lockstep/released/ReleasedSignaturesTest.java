@@ -21,7 +21,7 @@ class ReleasedSignaturesTest {
             "experiments/distribution/scenarios",
             List.of("experiments/run", "experiments/explain"),
             "experiments/distribution/studies",
-            List.of("experiments/benchmark", "experiments/search"),
+            List.of("experiments/sweep", "experiments/benchmark", "experiments/search"),
             "reports",
             List.of("experiments/studies", "experiments/views", "experiments/results"),
             "experiments",

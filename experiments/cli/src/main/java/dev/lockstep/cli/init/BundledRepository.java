@@ -37,6 +37,7 @@ record BundledRepository(Path root, String version) {
             "version",
             "run",
             "explain",
+            "sweep",
             "benchmark",
             "search",
             "scenarios",
