@@ -37,7 +37,7 @@ if not exist "%STATE%" (
   echo lockstep: this directory needs a build but is not writable: copy it to a writable directory and run it there>&2
   exit /b 2
 )
-powershell -NoProfile -Command "$s = Get-Item -LiteralPath $env:STATE\libraries -ErrorAction SilentlyContinue; $n = Get-ChildItem $env:HERE\pom.xml, $env:HERE\*\pom.xml, $env:HERE\*\src\main, $env:HERE\*\*\pom.xml, $env:HERE\*\*\src\main, $env:HERE\experiments\distribution\*\pom.xml, $env:HERE\experiments\distribution\*\src\main -Recurse | Where-Object { $s -and $_.LastWriteTime -gt $s.LastWriteTime }; if (!$s -or $n) { exit 1 }"
+powershell -NoProfile -Command "$s = Get-Item -LiteralPath $env:STATE\libraries -ErrorAction SilentlyContinue; $n = Get-ChildItem $env:HERE\pom.xml, $env:HERE\*\pom.xml, $env:HERE\*\src\main, $env:HERE\*\*\pom.xml, $env:HERE\*\*\src\main, $env:HERE\experiments\hosts\*\pom.xml, $env:HERE\experiments\hosts\*\src\main, $env:HERE\experiments\bugs\*\pom.xml, $env:HERE\experiments\bugs\*\src\main, $env:HERE\experiments\study\*\pom.xml, $env:HERE\experiments\study\*\src\main, $env:HERE\experiments\tools\*\pom.xml, $env:HERE\experiments\tools\*\src\main, $env:HERE\experiments\distribution\*\pom.xml, $env:HERE\experiments\distribution\*\src\main -Recurse | Where-Object { $s -and $_.LastWriteTime -gt $s.LastWriteTime }; if (!$s -or $n) { exit 1 }"
 if errorlevel 1 (
   echo lockstep: building; the first build downloads dependencies and takes a few minutes>&2
   del "%STATE%\libraries" 2>nul

@@ -22,26 +22,26 @@
     <module>experiments/distribution/parent</module>
     <module>sim-kernel</module>
     <module>sim-kernel/application</module>
-    <module>sim-kernel/threads</module>
-    <module>network-models/values</module>
+    <module>sim-kernel/guest-jvm</module>
+    <module>network-models/formats</module>
     <module>network-models</module>
     <module>protocols</module>
     <module>experiments/distribution/version</module>
     <module>experiments/run</module>
-    <module>experiments/sweep</module>
-    <module>experiments/benchmark</module>
-    <module>experiments/explain</module>
-    <module>experiments/search</module>
+    <module>experiments/study/sweep</module>
+    <module>experiments/study/benchmark</module>
+    <module>experiments/bugs/explain</module>
+    <module>experiments/bugs/search</module>
     <module>experiments/distribution/scenarios</module>
     <module>experiments/distribution/studies</module>
-    <module>experiments/property-tests</module>
-    <module>experiments/server</module>
-    <module>experiments/real</module>
-    <module>experiments/results</module>
-    <module>experiments/views</module>
-    <module>experiments/studies</module>
-    <module>experiments/lab</module>
-    <module>experiments/cli</module>
+    <module>experiments/bugs/property-tests</module>
+    <module>experiments/hosts/server</module>
+    <module>experiments/hosts/real</module>
+    <module>experiments/study/results</module>
+    <module>experiments/study/views</module>
+    <module>experiments/study/reports</module>
+    <module>experiments/tools/lab</module>
+    <module>experiments/tools/cli</module>
     <module>experiments</module>
     <module>experiments/distribution/bom</module>
     <module>experiments/distribution</module>
@@ -742,7 +742,7 @@
     <profile>
       <id>spark</id>
       <modules>
-        <module>experiments/spark</module>
+        <module>experiments/acceptance/spark</module>
       </modules>
     </profile>
     <!-- Adds the comparison with other Raft simulations. In sim-kernel, it adds the benchmark of event queues. -->
@@ -753,7 +753,7 @@
         <exec.executable>java</exec.executable>
       </properties>
       <modules>
-        <module>experiments/peers</module>
+        <module>experiments/acceptance/peers</module>
       </modules>
     </profile>
     <!-- Adds the static checks, the tests tagged "ci", and twice the tries and seeds. .ci/run repeats the settings of the tests. -->

@@ -47,15 +47,15 @@
         <include>notebooks/pictures/*</include>
         <include>%regex[experiments/examples/(?!.*/(target|lockstep-out)/)(.+/)?(pom[.]xml|README[.]md|[^/]+[.]yaml|(src|found)/.+)]</include>
         <include>experiments/README.md</include>
-        <include>experiments/peers/README.md</include>
+        <include>experiments/acceptance/peers/README.md</include>
         <include>experiments/src/main/java/dev/lockstep/catalog/CostOfAgreement.java</include>
-        <include>experiments/property-tests/src/test/java/dev/lockstep/cluster/Figure8Test.java</include>
+        <include>experiments/bugs/property-tests/src/test/java/dev/lockstep/cluster/Figure8Test.java</include>
         <include>experiments/src/test/resources/dev/lockstep/validation/etcd-capacity.csv</include>
         <include>experiments/src/test/resources/tla/*.tla</include>
-        <include>sim-kernel/threads/src/main/resources/dev/lockstep/threads/loader/rejected-calls.txt</include>
-        <include>sim-kernel/threads/src/test/resources/dev/lockstep/threads/loader/differences.txt</include>
-        <include>experiments/benchmark/src/main/resources/dev/lockstep/bench/standard-suite.yaml</include>
-        <include>experiments/server/src/main/resources/dev/lockstep/server/services/*.yaml</include>
+        <include>sim-kernel/guest-jvm/src/main/resources/dev/lockstep/threads/loader/rejected-calls.txt</include>
+        <include>sim-kernel/guest-jvm/src/test/resources/dev/lockstep/threads/loader/differences.txt</include>
+        <include>experiments/study/benchmark/src/main/resources/dev/lockstep/bench/standard-suite.yaml</include>
+        <include>experiments/hosts/server/src/main/resources/dev/lockstep/server/services/*.yaml</include>
       </includes>
       <!-- The site is built from a checkout. -->
       <excludes>

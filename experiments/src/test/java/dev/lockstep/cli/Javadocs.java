@@ -1,5 +1,6 @@
 package dev.lockstep.cli;
 
+import dev.lockstep.manual.Checkout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -26,9 +27,6 @@ final class Javadocs {
      */
     record Check(String name, String kind, String description) {}
 
-    private static final Path ROOT = Path.of("..");
-    private static final Pattern MODULE = Pattern.compile("<module>(.+)</module>");
-
     private static final Pattern COMMENT = Pattern.compile("(?s)/\\*\\*(.*?)\\*/");
     private static final String ANNOTATIONS = "(?:\\s*@[\\w.]+(?:\\([^)]*\\))?)*\\s*";
     private static final String CODE = "(?:[^{}]|\\{(?:[^{}]|\\{[^{}]*})*})++";
@@ -45,11 +43,7 @@ final class Javadocs {
     private final SortedMap<String, String> sources = new TreeMap<>();
 
     Javadocs() {
-        MODULE.matcher(read(ROOT.resolve("pom.xml")))
-                .results()
-                .map(module -> ROOT.resolve(module.group(1)).resolve("src/main/java"))
-                .filter(Files::isDirectory)
-                .forEach(this::addSources);
+        Checkout.modules().forEach(module -> addSources(module.resolve("src/main/java")));
     }
 
     private void addSources(Path directory) {

@@ -31,7 +31,7 @@ class JavaSamplesTest {
     private static final Page EXPERIMENTS = Page.read(Path.of("../docs/reference/experiments-in-java.md"));
     private static final Path STUDY = Path.of("src/main/java/dev/lockstep/catalog/CostOfAgreement.java");
     private static final Pattern HEAVY =
-            Pattern.compile("experiments/((cli|lab|real)/)?target/|duckdb|netty|kryo|picocli");
+            Pattern.compile("experiments/((tools/cli|tools/lab|hosts/real)/)?target/|duckdb|netty|kryo|picocli");
     private static final String IMPORTS = Stream.concat(
                     Stream.of(
                                     "comparison",

@@ -35,7 +35,7 @@ class InternalTypesTest {
     void theWorkedExampleUsesNothingInternal() throws IOException {
         // the tests of the thread runtime are no examples: guests merely have to be outside dev.lockstep
         List<Path> example = sources(file -> file.toString().replace('\\', '/').contains("/org/example/")
-                && !file.startsWith(ROOT.resolve("sim-kernel/threads/src/test")));
+                && !file.startsWith(ROOT.resolve("sim-kernel/guest-jvm/src/test")));
         assertThat(example)
                 .isNotEmpty()
                 .allSatisfy(file ->

@@ -16,30 +16,34 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ReleasedSignaturesTest {
 
-    /** The modules that contain the classes of an artifact that takes some or all of them from its dependencies. */
+    /** The directories with the classes of an artifact, if it takes some from its dependencies or its directory has another name. */
     private static final Map<String, List<String>> PARTS = Map.of(
             "experiments/distribution/scenarios",
-            List.of("experiments/run", "experiments/explain"),
+            List.of("experiments/run", "experiments/bugs/explain"),
             "experiments/distribution/studies",
-            List.of("experiments/sweep", "experiments/benchmark", "experiments/search"),
+            List.of("experiments/study/sweep", "experiments/study/benchmark", "experiments/bugs/search"),
+            "threads",
+            List.of("sim-kernel/guest-jvm"),
+            "values",
+            List.of("network-models/formats"),
             "reports",
-            List.of("experiments/studies", "experiments/views", "experiments/results"),
+            List.of("experiments/study/reports", "experiments/study/views", "experiments/study/results"),
             "experiments",
-            List.of("experiments", "experiments/cli"));
+            List.of("experiments", "experiments/tools/cli"));
 
     @ParameterizedTest
     @ValueSource(
             strings = {
                 "sim-kernel",
                 "sim-kernel/application",
-                "sim-kernel/threads",
-                "network-models/values",
+                "threads",
+                "values",
                 "network-models",
                 "protocols",
                 "experiments/distribution/scenarios",
                 "experiments/distribution/studies",
-                "experiments/property-tests",
-                "experiments/server",
+                "experiments/bugs/property-tests",
+                "experiments/hosts/server",
                 "reports",
                 "experiments"
             })

@@ -2,6 +2,7 @@ package dev.lockstep.stored;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.manual.Checkout;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.explore.HuntFile;
 import dev.lockstep.protocol.AdministrativeAction;
@@ -167,21 +168,8 @@ class RoundTripTest {
     void everyFileFormatIsCovered() throws IOException {
         Pattern declaration = Pattern.compile("new (?:FileFormat|FormatHeader)\\(\\s*\"lockstep-([\\w-]+)\"");
         Set<String> declared = new TreeSet<>();
-        for (String module : List.of(
-                ".",
-                "cli",
-                "lab",
-                "real",
-                "results",
-                "views",
-                "studies",
-                "server",
-                "run",
-                "explain",
-                "benchmark",
-                "search",
-                "../network-models/values")) {
-            try (Stream<Path> files = Files.walk(Path.of(module, "src/main/java"))) {
+        for (Path module : Checkout.modules()) {
+            try (Stream<Path> files = Files.walk(module.resolve("src/main/java"))) {
                 for (Path file : files.filter(Files::isRegularFile).toList()) {
                     declaration
                             .matcher(Files.readString(file))

@@ -6,6 +6,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsid
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.manual.Checkout;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
@@ -30,33 +31,10 @@ class StrangerTest {
             .withImportOption(location -> !location.matches(TEST_OR_MAIN))
             .importPackages("org.example.primarybackup");
 
-    /** Seen from this module, which is the working directory of its tests. */
-    private static final List<Path> MODULES = Stream.of(
-                    "../sim-kernel",
-                    "../sim-kernel/application",
-                    "../sim-kernel/threads",
-                    "../network-models",
-                    "../network-models/values",
-                    "../protocols",
-                    "run",
-                    "explain",
-                    "benchmark",
-                    "search",
-                    "server",
-                    "real",
-                    "results",
-                    "views",
-                    "studies",
-                    "lab",
-                    "cli",
-                    "")
-            .map(Path::of)
-            .toList();
-
     @Tag("ci")
     @Test
     void noLineOfLockstepMentionsIt() throws IOException {
-        for (Path module : MODULES) {
+        for (Path module : Checkout.modules()) {
             try (Stream<Path> files = Files.walk(module.resolve(Path.of("src", "main")))) {
                 assertThat(files.filter(Files::isRegularFile))
                         .isNotEmpty()
