@@ -43,6 +43,7 @@
     <module>experiments/tools/lab</module>
     <module>experiments/tools/cli</module>
     <module>experiments</module>
+    <module>experiments/acceptance</module>
     <module>experiments/distribution/bom</module>
     <module>experiments/distribution</module>
   </modules>
@@ -71,9 +72,9 @@
     <test.agent/>
     <!-- Set by the profile huge-pages. -->
     <test.pages/>
-    <!-- Skips the tests of every module except experiments. -->
-    <test.onlyExperiments>false</test.onlyExperiments>
-    <skipTests>${test.onlyExperiments}</skipTests>
+    <!-- Skips the tests of every module except cli, experiments and acceptance. -->
+    <test.onlyProgram>false</test.onlyProgram>
+    <skipTests>${test.onlyProgram}</skipTests>
 
     <!-- The profile ci makes these three stricter. -->
     <test.tries>200</test.tries>
@@ -83,7 +84,7 @@
     <!-- Error Prone's advisory warnings cannot fail the build. To see them: mvn compile -Pci -Derror-prone.warnings= -->
     <error-prone.warnings>-XepDisableAllWarnings</error-prone.warnings>
 
-    <!-- exec:java runs in the experiments module only; the others skip it. -->
+    <!-- A module enables its own executions. A plain exec:java runs in experiments. -->
     <exec.skip>true</exec.skip>
     <exec.mainClass>none</exec.mainClass>
 
@@ -480,6 +481,10 @@
               junit.jupiter.execution.timeout.threaddump.enabled = true
             </configurationParameters>
           </properties>
+          <environmentVariables>
+            <!-- Keep tests and their child processes out of the run database. -->
+            <LOCKSTEP_HISTORY>none</LOCKSTEP_HISTORY>
+          </environmentVariables>
           <systemPropertyVariables>
             <test.tries>${test.tries}</test.tries>
             <java.util.logging.config.file>${maven.multiModuleProjectDirectory}/sim-kernel/src/build/test-logging.properties</java.util.logging.config.file>

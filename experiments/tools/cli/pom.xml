@@ -17,6 +17,12 @@
 
   <properties>
     <laws.phase>none</laws.phase>
+    <!-- Every module that is still to be built waits for this one. -->
+    <test.forks>2</test.forks>
+    <!-- Even its slow tests run mostly cold code, and need a fifth less CPU time without the optimizing compiler. -->
+    <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.jit>
+    <!-- See test.onlyProgram. -->
+    <skipTests>false</skipTests>
   </properties>
 
   <dependencies>
@@ -59,6 +65,23 @@
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.lockstep</groupId>
+      <artifactId>property-tests</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.lockstep</groupId>
+      <artifactId>sim-kernel</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.lockstep</groupId>
+      <artifactId>run</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 </project>

@@ -50,8 +50,8 @@
         <include>experiments/acceptance/peers/README.md</include>
         <include>experiments/src/main/java/dev/lockstep/catalog/CostOfAgreement.java</include>
         <include>experiments/bugs/property-tests/src/test/java/dev/lockstep/cluster/Figure8Test.java</include>
-        <include>experiments/src/test/resources/dev/lockstep/validation/etcd-capacity.csv</include>
-        <include>experiments/src/test/resources/tla/*.tla</include>
+        <include>experiments/acceptance/src/test/resources/dev/lockstep/validation/etcd-capacity.csv</include>
+        <include>experiments/acceptance/src/test/resources/tla/*.tla</include>
         <include>sim-kernel/guest-jvm/src/main/resources/dev/lockstep/threads/loader/rejected-calls.txt</include>
         <include>sim-kernel/guest-jvm/src/test/resources/dev/lockstep/threads/loader/differences.txt</include>
         <include>experiments/study/benchmark/src/main/resources/dev/lockstep/bench/standard-suite.yaml</include>
