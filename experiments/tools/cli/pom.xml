@@ -67,6 +67,12 @@
       <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
+      <!-- Runs the tests that shrink writes. -->
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>dev.lockstep</groupId>
       <artifactId>property-tests</artifactId>
       <scope>test</scope>

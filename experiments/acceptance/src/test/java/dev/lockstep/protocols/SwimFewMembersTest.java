@@ -1,4 +1,4 @@
-package dev.lockstep.catalog;
+package dev.lockstep.protocols;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;

@@ -1,4 +1,4 @@
-package dev.lockstep.catalog;
+package dev.lockstep.protocols;
 
 import static dev.lockstep.scenario.Verdicts.assertPassed;
 import static org.assertj.core.api.Assertions.assertThat;
