@@ -105,9 +105,10 @@ class HelpTopicsTest {
 
     @Test
     void aThirdPartyProtocolHasTopics() {
-        assertThat(execute(0, "help --with src/test/resources/released/protocol.jar takeovers"))
+        assertThat(execute(0, "help --with ../../acceptance/src/test/resources/released/protocol.jar takeovers"))
                 .contains("takeovers (metric, released-example)");
-        assertThat(oneLine(execute(0, "help --with src/test/resources/released/protocol.jar failoverTimeout")))
+        assertThat(oneLine(execute(
+                        0, "help --with ../../acceptance/src/test/resources/released/protocol.jar failoverTimeout")))
                 .contains("(option of released-example) type: duration default: ");
     }
 

@@ -264,7 +264,7 @@ class InitCommandTest {
         "nu-ll, my-nu-ll, org.example.mynull",
         "Raft, my-raft, org.example.myraft",
         "antientropy, my-antientropy, org.example.myantientropy",
-        "raft-quorums, my-raft-quorums, org.example.myraftquorums",
+        "echo-test, my-echo-test, org.example.myechotest",
         "'', my-protocol, org.example.myprotocol"
     })
     void anyDirectoryNameYieldsAValidAndUnusedName(String directoryName, String name, String packageName) {
