@@ -2,7 +2,7 @@ package dev.lockstep.laws;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.explore.StartingPoint;
+import dev.lockstep.explore.hunt.StartingPoint;
 import dev.lockstep.laws.LawScenarios.Bottleneck;
 import dev.lockstep.laws.MetricLaws.Law;
 import dev.lockstep.laws.ObservedRun.Event;

@@ -11,11 +11,11 @@ import static dev.lockstep.released.ReleasedFiles.tree;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.coverage.CoverageSummary;
-import dev.lockstep.explore.Finding;
-import dev.lockstep.explore.HuntFile;
-import dev.lockstep.explore.StrategyName;
-import dev.lockstep.explore.Trail;
-import dev.lockstep.explore.store.CorpusStore;
+import dev.lockstep.explore.corpus.CorpusStore;
+import dev.lockstep.explore.hunt.Finding;
+import dev.lockstep.explore.hunt.HuntFile;
+import dev.lockstep.explore.hunt.StrategyName;
+import dev.lockstep.explore.hunt.Trail;
 import dev.lockstep.explore.store.CoverageFile;
 import dev.lockstep.node.RuntimeRevision;
 import java.io.IOException;

@@ -8,7 +8,7 @@ import static dev.lockstep.released.ReleasedFiles.tree;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.data.LockstepMapper;
-import dev.lockstep.explore.HuntFile;
+import dev.lockstep.explore.hunt.HuntFile;
 import dev.lockstep.scenario.Cause;
 import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckStatus;

@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lockstep.cli.CapturedOutput;
 import dev.lockstep.cli.Verbose;
 import dev.lockstep.data.LockstepMapper;
-import dev.lockstep.explore.HuntFile;
+import dev.lockstep.explore.hunt.HuntFile;
 import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.sweep.StoredSweep;
 import java.io.IOException;

@@ -2,9 +2,9 @@ package dev.lockstep.stored;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.manual.Checkout;
 import dev.lockstep.data.LockstepMapper;
-import dev.lockstep.explore.HuntFile;
+import dev.lockstep.explore.hunt.HuntFile;
+import dev.lockstep.manual.Checkout;
 import dev.lockstep.protocol.AdministrativeAction;
 import dev.lockstep.sampling.SampleSize;
 import dev.lockstep.scenario.Protocols;

@@ -3,7 +3,7 @@ package dev.lockstep.stored;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lockstep.explore.HuntFile;
+import dev.lockstep.explore.hunt.HuntFile;
 import dev.lockstep.measure.linearizability.LinearizableClients;
 import dev.lockstep.property.Simulations;
 import dev.lockstep.protocol.Protocol;

@@ -1,13 +1,13 @@
 package dev.lockstep.zoo;
 
-import dev.lockstep.explore.Finding;
-import dev.lockstep.explore.HuntListener;
-import dev.lockstep.explore.HuntPlan;
-import dev.lockstep.explore.Hunter;
 import dev.lockstep.explore.Pins;
-import dev.lockstep.explore.StartingPoint;
-import dev.lockstep.explore.StrategyName;
 import dev.lockstep.explore.guided.RunFamily;
+import dev.lockstep.explore.hunt.Finding;
+import dev.lockstep.explore.hunt.HuntListener;
+import dev.lockstep.explore.hunt.HuntPlan;
+import dev.lockstep.explore.hunt.Hunter;
+import dev.lockstep.explore.hunt.StartingPoint;
+import dev.lockstep.explore.hunt.StrategyName;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.progress.StopWatch;
 import java.lang.management.ManagementFactory;
@@ -66,7 +66,7 @@ record Exploring(StrategyName strategy, @Nullable RunFamily omitted) implements 
         }
 
         Search run() {
-            dev.lockstep.explore.Hunt result = hunter.run();
+            dev.lockstep.explore.hunt.Hunt result = hunter.run();
             return new Search(
                     (int) result.runs(),
                     cpuSeconds(),
@@ -92,7 +92,7 @@ record Exploring(StrategyName strategy, @Nullable RunFamily omitted) implements 
         }
 
         @Override
-        public void ran(dev.lockstep.explore.Hunt soFar) {
+        public void ran(dev.lockstep.explore.hunt.Hunt soFar) {
             if (cpuSeconds() >= budget.cpuSeconds()) {
                 hunter.stop();
             }

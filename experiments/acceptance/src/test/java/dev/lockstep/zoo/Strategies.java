@@ -1,7 +1,7 @@
 package dev.lockstep.zoo;
 
-import dev.lockstep.explore.StrategyName;
 import dev.lockstep.explore.guided.RunFamily;
+import dev.lockstep.explore.hunt.StrategyName;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

@@ -1,7 +1,7 @@
 package dev.lockstep.property;
 
 import dev.lockstep.data.NumberFormats;
-import dev.lockstep.explore.ResultAccumulator;
+import dev.lockstep.explore.hunt.ResultAccumulator;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.Judge;

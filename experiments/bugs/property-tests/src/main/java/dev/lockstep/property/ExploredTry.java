@@ -1,10 +1,10 @@
 package dev.lockstep.property;
 
 import dev.lockstep.data.RecordCopy;
-import dev.lockstep.explore.GeneratedRun;
 import dev.lockstep.explore.PlannedRun;
-import dev.lockstep.explore.Shortcuts;
 import dev.lockstep.explore.generate.DerivedDeadlines;
+import dev.lockstep.explore.hunt.GeneratedRun;
+import dev.lockstep.explore.hunt.Shortcuts;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.host.Observer;
 import dev.lockstep.scenario.CheckStatus;

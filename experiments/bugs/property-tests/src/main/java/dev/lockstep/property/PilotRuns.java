@@ -1,7 +1,7 @@
 package dev.lockstep.property;
 
 import dev.lockstep.data.Comparators;
-import dev.lockstep.explore.generate.StepType;
+import dev.lockstep.explore.StepType;
 import dev.lockstep.explore.guided.StepRecorder;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;

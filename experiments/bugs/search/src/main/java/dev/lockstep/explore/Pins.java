@@ -2,6 +2,7 @@ package dev.lockstep.explore;
 
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.explore.hunt.StartingPoint;
 import dev.lockstep.node.Internal;
 import dev.lockstep.preset.Presets;
 import dev.lockstep.protocol.Cluster;
@@ -137,7 +138,7 @@ public record Pins(List<String> assignments, @Internal boolean isFromName) {
     }
 
     /** Returns these pins without those of one field and its parts. */
-    Pins except(String field) {
+    public Pins except(String field) {
         return new Pins(
                 assignments.stream()
                         .filter(assignment -> !assignment.startsWith(field))

@@ -1,8 +1,6 @@
 package dev.lockstep.explore;
 
-import dev.lockstep.explore.rounds.Rounds;
 import dev.lockstep.scenario.Scenario;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,24 +11,15 @@ import org.jspecify.annotations.Nullable;
  * @param rounds decides the faults and operations during the run; null if the scenario has them
  * @param hasTrials whether the closed loops of the scenario are trials of liveness, whose stalls are prolonged
  */
-public record PlannedRun(Scenario scenario, long seed, Rounds.@Nullable Plan rounds, boolean hasTrials) {
+public record PlannedRun(
+        Scenario scenario, long seed, @Nullable RoundsPlan rounds, boolean hasTrials) {
     /** Creates a run that its scenario describes completely. */
     public PlannedRun(Scenario scenario, long seed) {
         this(scenario, seed, null, false);
     }
 
     /** Creates a run without trials. */
-    public PlannedRun(Scenario scenario, long seed, Rounds.@Nullable Plan rounds) {
+    public PlannedRun(Scenario scenario, long seed, @Nullable RoundsPlan rounds) {
         this(scenario, seed, rounds, false);
-    }
-
-    /** Returns a scenario that describes the run completely. Rounds are played to record them. */
-    Scenario resolved() {
-        if (rounds == null) {
-            return scenario;
-        }
-        Rounds played = new Rounds(scenario, seed, rounds, List.of(), () -> false);
-        played.play();
-        return played.recorded();
     }
 }

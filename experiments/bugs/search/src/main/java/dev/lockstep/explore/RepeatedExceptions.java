@@ -49,7 +49,7 @@ public record RepeatedExceptions(List<String> sites) {
     }
 
     /** Passes on the site of each of these exceptions in a run, and returns the outcomes of the run with those as failures. */
-    List<CheckResult> count(List<CheckResult> outcomes, Consumer<String> occurred) {
+    public List<CheckResult> count(List<CheckResult> outcomes, Consumer<String> occurred) {
         List<CheckResult> counted = new ArrayList<>(outcomes);
         for (String site : sites) {
             String name = KnownFailure.PREFIX + entry(site).name();

@@ -15,7 +15,7 @@ public interface Strategy {
 
     /** Returns the scenario of the next run, for a caller that gives no feedback. */
     default Scenario scenario(long seed) {
-        return draft(seed).builder().get().resolved();
+        return draft(seed).builder().get().scenario();
     }
 
     /** Returns how far the enumeration has got, or null if this strategy has none. */

@@ -1,7 +1,6 @@
 package dev.lockstep.explore;
 
 import dev.lockstep.coverage.CoverageSummary.Items;
-import dev.lockstep.explore.guided.Steps;
 import dev.lockstep.fault.FaultType;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.store.Capsule;

@@ -1,6 +1,6 @@
 package dev.lockstep.spark;
 
-import dev.lockstep.explore.RemoteRunner;
+import dev.lockstep.explore.hunt.RemoteRunner;
 import dev.lockstep.sweep.RemoteRuns;
 import java.io.Serializable;
 import java.lang.reflect.InvocationHandler;

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.byzantine.MessageSchema;
 import dev.lockstep.byzantine.StructuralMutation;
+import dev.lockstep.explore.hunt.HuntPlan;
+import dev.lockstep.explore.hunt.StartingPoint;
+import dev.lockstep.explore.hunt.StrategyName;
+import dev.lockstep.explore.hunt.Trail;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.control.ControllerConfig;
+import dev.lockstep.explore.hunt.StrategyName;
 import dev.lockstep.sampling.SampleSize;
 import dev.lockstep.saturation.SaturationPlan;
 import dev.lockstep.scenario.Runner;

@@ -2,6 +2,8 @@ package dev.lockstep.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.explore.hunt.StartingPoint;
+import dev.lockstep.explore.hunt.StrategyName;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.scenario.Checks;

@@ -3,6 +3,8 @@ package dev.lockstep.explore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.explore.generate.FaultPhase;
+import dev.lockstep.explore.hunt.StartingPoint;
+import dev.lockstep.explore.hunt.StrategyName;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.NodeFault;
 import dev.lockstep.fault.NodeTarget;

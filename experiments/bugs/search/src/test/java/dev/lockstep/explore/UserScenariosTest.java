@@ -2,6 +2,10 @@ package dev.lockstep.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.explore.hunt.Explorations;
+import dev.lockstep.explore.hunt.Hunt;
+import dev.lockstep.explore.hunt.HuntPlan;
+import dev.lockstep.explore.hunt.StrategyName;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.sampling.SampleSize;
 import dev.lockstep.scenario.CheckSummary;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.application.Events;
 import dev.lockstep.data.LockstepMapper;
-import dev.lockstep.explore.Coverage;
+import dev.lockstep.explore.hunt.Coverage;
 import dev.lockstep.hosting.ApplicationEvent;
 import dev.lockstep.hosting.LogLine;
 import dev.lockstep.hosting.UnsupportedGuestException;

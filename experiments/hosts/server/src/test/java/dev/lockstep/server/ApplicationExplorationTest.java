@@ -6,12 +6,12 @@ import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.explore.Pins;
+import dev.lockstep.explore.StepType;
 import dev.lockstep.explore.Strategy;
-import dev.lockstep.explore.StrategyName;
 import dev.lockstep.explore.generate.ClusterGenerator;
-import dev.lockstep.explore.generate.StepType;
 import dev.lockstep.explore.generate.SwarmStrategy;
 import dev.lockstep.explore.guided.StepRecorder;
+import dev.lockstep.explore.hunt.StrategyName;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.fault.FaultType;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.check.Invariant;
 import dev.lockstep.explore.Pins;
+import dev.lockstep.explore.StepType;
 import dev.lockstep.explore.generate.ClusterGenerator;
-import dev.lockstep.explore.generate.StepType;
 import dev.lockstep.explore.generate.SwarmStrategy;
 import dev.lockstep.fault.Trigger;
 import dev.lockstep.host.TriggerPoint;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.explore.Pins;
 import dev.lockstep.explore.Strategy;
-import dev.lockstep.explore.StrategyName;
+import dev.lockstep.explore.hunt.StrategyName;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.NodeOverride;
 import dev.lockstep.scenario.RunResult;

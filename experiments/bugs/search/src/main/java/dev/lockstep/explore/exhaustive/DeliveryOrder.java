@@ -24,13 +24,13 @@ import java.util.TreeMap;
  * @param fixedUntilNanos the time before which the order is fixed; derived orders differ only from then on
  * @param overtaken the number of messages and timers that overtook a delayed message, plus the number of crashes
  */
-record DeliveryOrder(
+public record DeliveryOrder(
         long seed, SortedMap<Send, Long> delays, List<NodeFault.Crash> crashes, long fixedUntilNanos, int overtaken) {
 
     private static final Duration RESTART_DELAY = Duration.ofNanos(1);
 
     /** The messages that one node sends to another at one instant. They are always delayed together. */
-    record Send(long sentNanos, int from, int to) implements Comparable<Send> {
+    public record Send(long sentNanos, int from, int to) implements Comparable<Send> {
 
         @Override
         public int compareTo(Send other) {
@@ -54,7 +54,7 @@ record DeliveryOrder(
     }
 
     /** Returns the order without delays or crashes. */
-    static DeliveryOrder undisturbed(long seed) {
+    public static DeliveryOrder undisturbed(long seed) {
         return new DeliveryOrder(seed, new TreeMap<>(), List.of(), 0, 0);
     }
 
@@ -65,14 +65,14 @@ record DeliveryOrder(
      * @param delayNanos the additional delay
      * @param overtakers the number of messages and timers that the receiver handles during that delay
      */
-    DeliveryOrder withDelay(Send message, long arrivesNanos, long delayNanos, int overtakers) {
+    public DeliveryOrder withDelay(Send message, long arrivesNanos, long delayNanos, int overtakers) {
         SortedMap<Send, Long> extended = new TreeMap<>(delays);
         extended.merge(message, delayNanos, Long::sum);
         return new DeliveryOrder(seed, extended, crashes, arrivesNanos, overtaken + overtakers);
     }
 
     /** Returns this order with a crash of a server just after the event that it handled at {@code handledNanos}. */
-    DeliveryOrder withCrash(int node, long handledNanos) {
+    public DeliveryOrder withCrash(int node, long handledNanos) {
         List<NodeFault.Crash> extended = new ArrayList<>(crashes);
         Duration at = Duration.ofNanos(handledNanos + 1);
         extended.add(new NodeFault.Crash(NodeTarget.node(node), at, RESTART_DELAY, DiskFate.LOSE_UNSYNCED));
@@ -80,14 +80,14 @@ record DeliveryOrder(
     }
 
     /** Returns the restart time of the last crash, or 0 if there is no crash. */
-    long lastRestartNanos() {
+    public long lastRestartNanos() {
         return crashes.isEmpty()
                 ? 0
                 : crashes.getLast().at().plus(RESTART_DELAY).toNanos();
     }
 
     /** Returns the scenario that produces this order when it is run with {@link #seed}. */
-    Scenario applyTo(Scenario base) {
+    public Scenario applyTo(Scenario base) {
         List<Fault> faults = new ArrayList<>(base.faults().faults());
         delays.forEach((message, delay) -> faults.add(message.delayedBy(delay)));
         faults.addAll(crashes);

@@ -15,7 +15,7 @@ import java.util.List;
  * each. Nodes are deterministic, so two states are equal if each node has handled the same sequence and has the same
  * messages in flight to it.
  */
-final class OrderTrace implements DispatchListener {
+public final class OrderTrace implements DispatchListener {
 
     private final Cluster cluster;
     private final int depth;
@@ -37,10 +37,10 @@ final class OrderTrace implements DispatchListener {
      *
      * @param state a hash of the global state afterwards
      */
-    record Handled(long timeNanos, int node, long state) {}
+    public record Handled(long timeNanos, int node, long state) {}
 
     /** A message between replicas, with its arrival time. */
-    record Arrival(Send message, long arrivesNanos) {}
+    public record Arrival(Send message, long arrivesNanos) {}
 
     private record InFlight(long arrivesNanos, long cause, int from, int to, long hash) {}
 
@@ -50,7 +50,7 @@ final class OrderTrace implements DispatchListener {
      * @param depth the number of inter-replica messages and replica timers to record. Client messages do not count,
      *     because clients searching for a leader would use up the depth
      */
-    OrderTrace(long seed, Cluster cluster, int depth) {
+    public OrderTrace(long seed, Cluster cluster, int depth) {
         this.cluster = cluster;
         this.depth = depth;
         this.histories = new long[cluster.size()];
@@ -58,18 +58,18 @@ final class OrderTrace implements DispatchListener {
     }
 
     /** Returns whether the trace has reached its depth. */
-    boolean isFull() {
+    public boolean isFull() {
         return isFull;
     }
 
     /** Returns the handled messages and timers in order. */
-    List<Handled> handled() {
+    public List<Handled> handled() {
         recordPrevious();
         return handled;
     }
 
     /** Returns the inter-replica messages sent so far, in the order of sending. */
-    List<Arrival> arrivals() {
+    public List<Arrival> arrivals() {
         return arrivals;
     }
 

@@ -1,6 +1,7 @@
 package dev.lockstep.explore.generate;
 
 import dev.lockstep.data.Comparators;
+import dev.lockstep.explore.StepType;
 import dev.lockstep.explore.generate.FaultVariant.Budget;
 import dev.lockstep.explore.generate.FaultVariant.Slot;
 import dev.lockstep.fault.Fault;

@@ -2,6 +2,7 @@ package dev.lockstep.explore.generate;
 
 import dev.lockstep.data.Comparators;
 import dev.lockstep.data.DurationDistribution;
+import dev.lockstep.explore.StepType;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.fault.LinkFault;

@@ -1,6 +1,7 @@
 package dev.lockstep.explore.generate;
 
 import dev.lockstep.explore.PlannedRun;
+import dev.lockstep.explore.StepType;
 import dev.lockstep.explore.generate.ExploredChecks.Ending;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Cluster;

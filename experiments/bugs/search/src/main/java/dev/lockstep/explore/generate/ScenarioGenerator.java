@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import dev.lockstep.data.Comparators;
 import dev.lockstep.data.RecordCopy;
 import dev.lockstep.explore.Pins;
+import dev.lockstep.explore.StepType;
 import dev.lockstep.explore.generate.ExploredChecks.Ending;
 import dev.lockstep.explore.generate.ShortRun.Setting;
 import dev.lockstep.fault.Fault;

@@ -1,5 +1,6 @@
 package dev.lockstep.explore.generate;
 
+import dev.lockstep.explore.StepType;
 import dev.lockstep.explore.generate.ExploredChecks.Ending;
 import dev.lockstep.explore.generate.FaultVariant.Budget;
 import dev.lockstep.explore.generate.FaultVariant.Target;

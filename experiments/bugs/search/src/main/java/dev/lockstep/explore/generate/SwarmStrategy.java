@@ -4,6 +4,7 @@ import dev.lockstep.data.Comparators;
 import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.explore.Draft;
 import dev.lockstep.explore.PlannedRun;
+import dev.lockstep.explore.StepType;
 import dev.lockstep.explore.Strategy;
 import dev.lockstep.explore.generate.ExploredChecks.Ending;
 import dev.lockstep.fault.FaultPlan;

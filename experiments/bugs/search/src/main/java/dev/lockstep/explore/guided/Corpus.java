@@ -1,9 +1,11 @@
 package dev.lockstep.explore.guided;
 
+import dev.lockstep.explore.BranchPoint;
 import dev.lockstep.explore.PlannedRun;
+import dev.lockstep.explore.StepType;
+import dev.lockstep.explore.Steps;
 import dev.lockstep.explore.Tried;
-import dev.lockstep.explore.generate.StepType;
-import dev.lockstep.explore.store.CorpusStore;
+import dev.lockstep.explore.corpus.CorpusStore;
 import dev.lockstep.protocol.KeyedDraw;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -2,6 +2,7 @@ package dev.lockstep.explore.guided;
 
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
+import dev.lockstep.explore.BranchPoint;
 import dev.lockstep.explore.PlannedRun;
 import dev.lockstep.explore.Tried;
 import java.util.ArrayDeque;

@@ -1,11 +1,14 @@
 package dev.lockstep.explore.guided;
 
 import dev.lockstep.coverage.CombinationCoverage;
+import dev.lockstep.explore.BranchPoint;
 import dev.lockstep.explore.Draft;
 import dev.lockstep.explore.Pins;
 import dev.lockstep.explore.PlannedRun;
+import dev.lockstep.explore.StepType;
 import dev.lockstep.explore.Strategy;
 import dev.lockstep.explore.Tried;
+import dev.lockstep.explore.corpus.CorpusStore;
 import dev.lockstep.explore.enumerate.Enumeration;
 import dev.lockstep.explore.generate.ClusterGenerator;
 import dev.lockstep.explore.generate.EpisodeStrategy;
@@ -13,15 +16,15 @@ import dev.lockstep.explore.generate.EquivocationStrategy;
 import dev.lockstep.explore.generate.FaultPhase;
 import dev.lockstep.explore.generate.PowerFailures;
 import dev.lockstep.explore.generate.ShortRunGenerator;
-import dev.lockstep.explore.generate.StepType;
 import dev.lockstep.explore.generate.SwarmStrategy;
+import dev.lockstep.explore.rounds.Rounds;
 import dev.lockstep.explore.rounds.RoundsPlanner;
-import dev.lockstep.explore.store.CorpusStore;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.scenario.Scenario;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -226,6 +229,18 @@ public final class GuidedStrategy implements Strategy {
         SortedMap<StepType, Integer> updated = new TreeMap<>(known);
         counts.forEach((type, count) -> updated.put(type, isOfSameLength ? count : known.getOrDefault(type, 1)));
         return updated;
+    }
+
+    /** Plays a run with rounds, to record the scenario that describes it completely. */
+    @Override
+    public Scenario scenario(long seed) {
+        PlannedRun run = draft(seed).builder().get();
+        if (run.rounds() == null) {
+            return run.scenario();
+        }
+        Rounds played = new Rounds(run.scenario(), run.seed(), run.rounds(), List.of(), () -> false);
+        played.play();
+        return played.recorded();
     }
 
     @Override

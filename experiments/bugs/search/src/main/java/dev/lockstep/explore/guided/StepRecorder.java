@@ -1,8 +1,10 @@
 package dev.lockstep.explore.guided;
 
 import com.google.common.collect.ImmutableSortedMap;
+import dev.lockstep.explore.BranchPoint;
+import dev.lockstep.explore.StepType;
+import dev.lockstep.explore.Steps;
 import dev.lockstep.explore.generate.FaultPhase;
-import dev.lockstep.explore.generate.StepType;
 import dev.lockstep.explore.generate.TimeoutScale;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.host.Observer;

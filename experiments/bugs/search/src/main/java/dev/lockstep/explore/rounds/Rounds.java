@@ -2,10 +2,10 @@ package dev.lockstep.explore.rounds;
 
 import dev.lockstep.coverage.CoverageSummary.Items;
 import dev.lockstep.data.Comparators;
+import dev.lockstep.explore.RoundsPlan;
 import dev.lockstep.host.Observer;
 import dev.lockstep.protocol.ExternalSystem;
 import dev.lockstep.protocol.KeyedDraw;
-import dev.lockstep.protocol.OperationKind;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.checks.ProlongedRuns;
@@ -15,8 +15,6 @@ import dev.lockstep.scenario.results.EndedRun;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -34,25 +32,16 @@ public final class Rounds {
     private @Nullable Duration loadEnd;
 
     /**
-     * What a run with rounds depends on, besides its scenario and seed.
-     *
-     * @param operations the operations that the clients support, which must include a put or an append
-     * @param hasThreads whether the nodes have simulated threads
-     * @param faultsAtSites the number of earlier runs with a fault at each known I/O site
-     */
-    public record Plan(Set<OperationKind> operations, boolean hasThreads, Map<String, Integer> faultsAtSites) {}
-
-    /**
      * Prepares a run.
      *
      * @param idle a scenario without faults or load
      * @param isCancelled polled during the run, which throws a {@code CancellationException} once it is true
      */
-    public Rounds(Scenario idle, long seed, Plan plan, List<Observer> observers, BooleanSupplier isCancelled) {
+    public Rounds(Scenario idle, long seed, RoundsPlan plan, List<Observer> observers, BooleanSupplier isCancelled) {
         KeyedDraw draw = new KeyedDraw(seed, "explore", "rounds", 0);
         this.seed = seed;
         this.subject = Subject.of(idle, plan, draw);
-        this.sites = new SiteTracker(subject.replicas(), plan.faultsAtSites, draw);
+        this.sites = new SiteTracker(subject.replicas(), plan.faultsAtSites(), draw);
         List<Observer> all = new ArrayList<>(observers);
         all.addAll(List.of(operations, sites));
         this.stepped = new SteppedRun(idle.resolve(seed), all);

@@ -4,6 +4,7 @@ import dev.lockstep.coverage.CoverageSummary.Items;
 import dev.lockstep.explore.Draft;
 import dev.lockstep.explore.PlannedRun;
 import dev.lockstep.explore.RepeatedExceptions;
+import dev.lockstep.explore.RoundsPlan;
 import dev.lockstep.explore.Tried;
 import dev.lockstep.explore.generate.ClusterGenerator;
 import dev.lockstep.explore.generate.RoundsGenerator;
@@ -41,7 +42,7 @@ public final class RoundsPlanner {
         return Draft.of(() -> {
             Scenario idle = exceptions.toleratedIn(generator.scenario(seed));
             return new PlannedRun(
-                    idle, seed, new Rounds.Plan(generator.operations(idle), generator.hasThreads(), sites));
+                    idle, seed, new RoundsPlan(generator.operations(idle), generator.hasThreads(), sites));
         });
     }
 

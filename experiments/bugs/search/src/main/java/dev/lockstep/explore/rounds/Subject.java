@@ -1,5 +1,6 @@
 package dev.lockstep.explore.rounds;
 
+import dev.lockstep.explore.RoundsPlan;
 import dev.lockstep.explore.generate.TimeoutScale;
 import dev.lockstep.groups.GroupIds;
 import dev.lockstep.protocol.KeyedDraw;
@@ -30,7 +31,7 @@ record Subject(
         Duration timeout) {
 
     /** Chooses a group of a scenario. */
-    static Subject of(Scenario scenario, Rounds.Plan plan, KeyedDraw draw) {
+    static Subject of(Scenario scenario, RoundsPlan plan, KeyedDraw draw) {
         Set<OperationKind> supported = plan.operations();
         GroupIds ids = GroupIds.of(scenario.groups(), scenario.cluster());
         int group = (int) draw.below("group", ids.groups());

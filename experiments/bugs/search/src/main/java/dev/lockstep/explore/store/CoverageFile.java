@@ -2,8 +2,8 @@ package dev.lockstep.explore.store;
 
 import dev.lockstep.coverage.CoverageSummary;
 import dev.lockstep.data.LockstepMapper;
-import dev.lockstep.explore.HuntFile;
-import dev.lockstep.explore.Trail;
+import dev.lockstep.explore.hunt.HuntFile;
+import dev.lockstep.explore.hunt.Trail;
 import dev.lockstep.store.AtomicFiles;
 import dev.lockstep.store.FileFormat;
 import dev.lockstep.store.LockstepVersion;

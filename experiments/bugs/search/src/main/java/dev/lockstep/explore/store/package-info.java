@@ -1,10 +1,8 @@
 /**
  * Saves explorations to their output directory, and merges the directories of shards.
  *
- * <p>The directory holds the progress ({@link dev.lockstep.explore.HuntFile}, which stays in the package where it was
- * released), the coverage ({@code CoverageFile}), the corpus ({@code CorpusStore}) and one capsule per distinct failure.
- * {@code ShardedExploration} combines several such directories. {@code Format1Hash} recognizes the oldest file format,
- * so that those explorations still resume.
+ * <p>The directory holds the progress ({@link dev.lockstep.explore.hunt.HuntFile}), the coverage ({@code CoverageFile}), the corpus
+ * ({@code CorpusStore}) and one capsule per distinct failure. {@code ShardedExploration} combines several such directories.
  *
  * <p>Its types are internal. Users run {@code lockstep explore}.
  */

@@ -3,7 +3,7 @@ package dev.lockstep.explore.generate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.lockstep.explore.StartingPoint;
+import dev.lockstep.explore.hunt.StartingPoint;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.NodeFault;
 import dev.lockstep.protocol.KeyedDraw;

@@ -2,13 +2,13 @@ package dev.lockstep.explore.generate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.explore.Explorations;
-import dev.lockstep.explore.HuntPlan;
 import dev.lockstep.explore.Pins;
 import dev.lockstep.explore.PlannedRun;
 import dev.lockstep.explore.RegisterProtocol;
 import dev.lockstep.explore.Strategy;
-import dev.lockstep.explore.StrategyName;
+import dev.lockstep.explore.hunt.Explorations;
+import dev.lockstep.explore.hunt.HuntPlan;
+import dev.lockstep.explore.hunt.StrategyName;
 import dev.lockstep.fault.FaultType;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.scenario.ProgressListener;

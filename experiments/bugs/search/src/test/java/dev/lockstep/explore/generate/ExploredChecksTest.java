@@ -3,11 +3,11 @@ package dev.lockstep.explore.generate;
 import static dev.lockstep.scenario.Verdicts.assertPassed;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.explore.Explorations;
-import dev.lockstep.explore.HuntPlan;
 import dev.lockstep.explore.Pins;
-import dev.lockstep.explore.StartingPoint;
-import dev.lockstep.explore.StrategyName;
+import dev.lockstep.explore.hunt.Explorations;
+import dev.lockstep.explore.hunt.HuntPlan;
+import dev.lockstep.explore.hunt.StartingPoint;
+import dev.lockstep.explore.hunt.StrategyName;
 import dev.lockstep.scenario.CheckVerdict;
 import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.Protocols;

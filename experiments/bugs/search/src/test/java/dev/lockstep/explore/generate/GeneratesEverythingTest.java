@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.byzantine.Behaviours;
 import dev.lockstep.explore.Pins;
-import dev.lockstep.explore.StartingPoint;
 import dev.lockstep.explore.Strategy;
-import dev.lockstep.explore.StrategyName;
 import dev.lockstep.explore.guided.GuidedFaults;
+import dev.lockstep.explore.hunt.StartingPoint;
+import dev.lockstep.explore.hunt.StrategyName;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.fault.FaultType;

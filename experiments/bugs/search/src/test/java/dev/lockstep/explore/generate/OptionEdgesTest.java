@@ -3,7 +3,7 @@ package dev.lockstep.explore.generate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.explore.Pins;
-import dev.lockstep.explore.StartingPoint;
+import dev.lockstep.explore.hunt.StartingPoint;
 import dev.lockstep.protocol.AtEdges.Guarantees;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.raft.RaftOptions;

@@ -3,10 +3,10 @@ package dev.lockstep.explore.generate;
 import static dev.lockstep.scenario.Verdicts.assertPassed;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.explore.Explorations;
-import dev.lockstep.explore.HuntPlan;
 import dev.lockstep.explore.Pins;
-import dev.lockstep.explore.StrategyName;
+import dev.lockstep.explore.hunt.Explorations;
+import dev.lockstep.explore.hunt.HuntPlan;
+import dev.lockstep.explore.hunt.StrategyName;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;

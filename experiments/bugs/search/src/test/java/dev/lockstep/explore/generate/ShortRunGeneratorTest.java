@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableSortedMap;
 import dev.lockstep.explore.Pins;
-import dev.lockstep.explore.StartingPoint;
 import dev.lockstep.explore.generate.ShortRun.Setting;
+import dev.lockstep.explore.hunt.StartingPoint;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.sampling.SampleSize;
 import dev.lockstep.scenario.NodeOverride;

@@ -2,9 +2,9 @@ package dev.lockstep.explore.generate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.explore.Explorations;
 import dev.lockstep.explore.RegisterProtocol;
-import dev.lockstep.explore.StrategyName;
+import dev.lockstep.explore.hunt.Explorations;
+import dev.lockstep.explore.hunt.StrategyName;
 import dev.lockstep.scenario.Runner;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.explore.Pins;
-import dev.lockstep.explore.StartingPoint;
+import dev.lockstep.explore.StepType;
 import dev.lockstep.explore.Strategy;
-import dev.lockstep.explore.StrategyName;
 import dev.lockstep.explore.generate.ClusterGenerator;
 import dev.lockstep.explore.generate.FaultPhase;
 import dev.lockstep.explore.generate.FaultVariant;
 import dev.lockstep.explore.generate.ShortRunGenerator;
-import dev.lockstep.explore.generate.StepType;
 import dev.lockstep.explore.generate.SwarmStrategy;
+import dev.lockstep.explore.hunt.StartingPoint;
+import dev.lockstep.explore.hunt.StrategyName;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.fault.FaultType;

@@ -1,9 +1,9 @@
 package dev.lockstep.explore.guided;
 
+import dev.lockstep.explore.StepType;
 import dev.lockstep.explore.generate.DiskStalls;
 import dev.lockstep.explore.generate.FaultCatalog;
 import dev.lockstep.explore.generate.FaultPhase;
-import dev.lockstep.explore.generate.StepType;
 import dev.lockstep.explore.generate.TriggerGenerator;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;

@@ -2,17 +2,18 @@ package dev.lockstep.explore.guided;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.explore.HuntPlan;
+import dev.lockstep.explore.BranchPoint;
 import dev.lockstep.explore.Pins;
 import dev.lockstep.explore.PlannedRun;
-import dev.lockstep.explore.StartingPoint;
 import dev.lockstep.explore.Strategy;
-import dev.lockstep.explore.StrategyName;
 import dev.lockstep.explore.Tried;
+import dev.lockstep.explore.corpus.CorpusStore;
 import dev.lockstep.explore.generate.ClusterGenerator;
 import dev.lockstep.explore.generate.FaultCatalog;
 import dev.lockstep.explore.generate.FaultPhase;
-import dev.lockstep.explore.store.CorpusStore;
+import dev.lockstep.explore.hunt.HuntPlan;
+import dev.lockstep.explore.hunt.StartingPoint;
+import dev.lockstep.explore.hunt.StrategyName;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultType;
 import dev.lockstep.fault.NodeFault;
@@ -206,13 +207,13 @@ class GuidedStrategyTest {
     @Test
     void aStoredCorpusIsRunAgainAsFarAsItApplies(@TempDir Path out) throws IOException {
         HuntPlan plan = plan(Pins.NONE);
-        LEARNED.forEach(new Corpus(CorpusStore.open(out, plan))::offer);
+        LEARNED.forEach(new Corpus(open(out, plan))::offer);
         List<Path> files = CorpusStore.list(CorpusStore.in(out, BASE.name()));
         Files.writeString(
                 files.get(0), Files.readString(files.get(0)).replace("\"heartbeatInterval\"", "\"renamedSince\""));
         Files.writeString(files.get(1), "{\"format\": \"lockstep-cor");
 
-        CorpusStore store = CorpusStore.open(out, plan);
+        CorpusStore store = open(out, plan);
 
         assertThat(store.skipped()).hasSize(2).anyMatch(reason -> reason.contains("renamedSince"));
         assertThat(store.stored())
@@ -221,14 +222,13 @@ class GuidedStrategyTest {
                         .map(tried -> new PlannedRun(tried.scenario(), tried.seed()))
                         .toList());
         assertThat(plan(guided(store), 100)).isEqualTo(store.stored().get(0));
-        assertThat(CorpusStore.open(out, plan(new Pins(List.of("nodes=9")))).stored())
-                .isEmpty();
+        assertThat(open(out, plan(new Pins(List.of("nodes=9")))).stored()).isEmpty();
         assertThat(files).allMatch(Files::exists);
     }
 
     @Test
     void aStoredRunTakesTheFailuresThatAreKnownNow(@TempDir Path out) {
-        new Corpus(CorpusStore.open(out, plan(Pins.NONE))).offer(LEARNED.get(0));
+        new Corpus(open(out, plan(Pins.NONE))).offer(LEARNED.get(0));
         Checks known = BASE.checks().withKnown(new KnownFailure("ticket", "lacks entry", null));
         HuntPlan plan = new HuntPlan(
                 BASE.toBuilder().checks(known).build(),
@@ -240,27 +240,29 @@ class GuidedStrategyTest {
                 0,
                 1);
 
-        assertThat(CorpusStore.open(out, plan).stored())
+        assertThat(open(out, plan).stored())
                 .map(run -> run.scenario().checks().known())
                 .containsExactly(known.known());
     }
 
     @Test
     void aRunThatReachesNothingNewIsNotStored(@TempDir Path out) {
-        Corpus corpus = new Corpus(CorpusStore.open(out, plan(Pins.NONE)));
+        Corpus corpus = new Corpus(open(out, plan(Pins.NONE)));
         Tried first = LEARNED.get(0);
 
         corpus.offer(first);
         corpus.offer(new Tried(
                 first.scenario(), 99, first.events(), 0, first.states(), first.steps(), Set.of(), null, null));
 
-        assertThat(CorpusStore.open(out, plan(Pins.NONE)).stored())
-                .map(PlannedRun::seed)
-                .containsExactly(first.seed());
+        assertThat(open(out, plan(Pins.NONE)).stored()).map(PlannedRun::seed).containsExactly(first.seed());
     }
 
     private static PlannedRun plan(Strategy strategy, long seed) {
         return strategy.draft(seed).builder().get();
+    }
+
+    private static CorpusStore open(Path out, HuntPlan plan) {
+        return CorpusStore.open(out, plan.scenario(), plan.pins());
     }
 
     private static HuntPlan plan(Pins pins) {

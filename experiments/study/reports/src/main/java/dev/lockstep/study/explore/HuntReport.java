@@ -2,8 +2,8 @@ package dev.lockstep.study.explore;
 
 import com.google.common.collect.Lists;
 import dev.lockstep.data.NumberFormats;
-import dev.lockstep.explore.Hunt;
-import dev.lockstep.explore.Scope;
+import dev.lockstep.explore.hunt.Hunt;
+import dev.lockstep.explore.hunt.Scope;
 import dev.lockstep.node.Internal;
 import dev.lockstep.page.Banner;
 import dev.lockstep.page.Preformatted;

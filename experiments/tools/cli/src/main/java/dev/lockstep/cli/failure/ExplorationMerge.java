@@ -2,9 +2,9 @@ package dev.lockstep.cli.failure;
 
 import dev.lockstep.cli.CommandSession;
 import dev.lockstep.data.InvalidInputException;
-import dev.lockstep.explore.Finding;
-import dev.lockstep.explore.HuntFile;
-import dev.lockstep.explore.HuntPlan;
+import dev.lockstep.explore.hunt.Finding;
+import dev.lockstep.explore.hunt.HuntFile;
+import dev.lockstep.explore.hunt.HuntPlan;
 import dev.lockstep.explore.store.ShardedExploration;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.RuntimeRevision;

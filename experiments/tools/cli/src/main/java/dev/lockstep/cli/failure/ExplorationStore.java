@@ -1,16 +1,16 @@
 package dev.lockstep.cli.failure;
 
 import dev.lockstep.data.InvalidInputException;
-import dev.lockstep.explore.ExploredCode;
-import dev.lockstep.explore.Finding;
-import dev.lockstep.explore.HuntFile;
-import dev.lockstep.explore.HuntFile.Found;
-import dev.lockstep.explore.HuntPlan;
-import dev.lockstep.explore.StrategyName;
-import dev.lockstep.explore.Trail;
-import dev.lockstep.explore.store.CorpusStore;
+import dev.lockstep.explore.corpus.CorpusStore;
+import dev.lockstep.explore.corpus.ProgressWrites;
+import dev.lockstep.explore.hunt.ExploredCode;
+import dev.lockstep.explore.hunt.Finding;
+import dev.lockstep.explore.hunt.HuntFile;
+import dev.lockstep.explore.hunt.HuntFile.Found;
+import dev.lockstep.explore.hunt.HuntPlan;
+import dev.lockstep.explore.hunt.StrategyName;
+import dev.lockstep.explore.hunt.Trail;
 import dev.lockstep.explore.store.CoverageFile;
-import dev.lockstep.explore.store.ProgressWrites;
 import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.shrink.LastingReplay;
@@ -159,7 +159,7 @@ final class ExplorationStore {
      */
     CorpusStore openCorpus() {
         boolean hasCorpus = plan.strategy() == StrategyName.GUIDED || plan.strategy() == StrategyName.MIXED;
-        return file != null && hasCorpus ? CorpusStore.open(folder, plan) : CorpusStore.NONE;
+        return file != null && hasCorpus ? CorpusStore.open(folder, plan.scenario(), plan.pins()) : CorpusStore.NONE;
     }
 
     /** Returns the progress saved by earlier invocations. */

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lockstep.cli.ExitCode;
 import dev.lockstep.cli.Verbose;
 import dev.lockstep.data.LockstepMapper;
-import dev.lockstep.explore.store.CorpusStore;
+import dev.lockstep.explore.corpus.CorpusStore;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

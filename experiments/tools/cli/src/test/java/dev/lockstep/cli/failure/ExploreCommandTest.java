@@ -6,7 +6,7 @@ import dev.lockstep.cli.CapturedOutput;
 import dev.lockstep.cli.ExitCode;
 import dev.lockstep.cli.Verbose;
 import dev.lockstep.data.LockstepMapper;
-import dev.lockstep.explore.store.CorpusStore;
+import dev.lockstep.explore.corpus.CorpusStore;
 import dev.lockstep.sampling.SampleSize;
 import dev.lockstep.scenario.CheckSummary;
 import java.io.ByteArrayOutputStream;
