@@ -3,8 +3,8 @@ package dev.lockstep.canary;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lockstep.cli.ExitCode;
 import dev.lockstep.cli.Verbose;
+import dev.lockstep.cli.shared.ExitCode;
 import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;

@@ -2,8 +2,8 @@ package dev.lockstep.canary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.cli.ExitCode;
 import dev.lockstep.cli.Lockstep;
+import dev.lockstep.cli.shared.ExitCode;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.report.RunDetails;
 import dev.lockstep.report.RunSummary;

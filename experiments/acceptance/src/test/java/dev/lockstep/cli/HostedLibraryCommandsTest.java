@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ObjectArrays;
+import dev.lockstep.cli.shared.ExitCode;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.store.Jdk;
 import java.io.ByteArrayOutputStream;

@@ -1,5 +1,6 @@
 package dev.lockstep.cli;
 
+import dev.lockstep.cli.shared.Terminal;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.scenario.CatalogEntry;

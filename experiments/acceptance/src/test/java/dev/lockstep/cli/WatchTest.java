@@ -6,6 +6,9 @@ import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.io.Resources;
+import dev.lockstep.cli.shared.ExitCode;
+import dev.lockstep.cli.shared.Terminal;
+import dev.lockstep.cli.shared.WatchedRun;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.store.Installation;
 import java.io.ByteArrayOutputStream;

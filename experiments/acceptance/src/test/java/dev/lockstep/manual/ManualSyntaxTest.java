@@ -2,7 +2,7 @@ package dev.lockstep.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.cli.CommandSyntax;
+import dev.lockstep.cli.shared.CommandSyntax;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.lockstep.manual;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.graph.Traverser;
-import dev.lockstep.cli.CommandSyntax;
+import dev.lockstep.cli.shared.CommandSyntax;
 import java.io.File;
 import java.util.ArrayList;
 import java.util.List;

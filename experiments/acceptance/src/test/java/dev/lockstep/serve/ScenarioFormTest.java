@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.Maps;
-import dev.lockstep.cli.ScenarioSource;
+import dev.lockstep.cli.shared.ScenarioSource;
 import dev.lockstep.scenario.settings.ScenarioSchema;
 import java.util.List;
 import java.util.Map;

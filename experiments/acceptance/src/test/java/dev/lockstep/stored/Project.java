@@ -3,8 +3,8 @@ package dev.lockstep.stored;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Splitter;
-import dev.lockstep.cli.ExitCode;
 import dev.lockstep.cli.Verbose;
+import dev.lockstep.cli.shared.ExitCode;
 import dev.lockstep.sampling.SampleSize;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

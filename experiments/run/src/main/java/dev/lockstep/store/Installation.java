@@ -22,7 +22,8 @@ import java.util.stream.Stream;
 @Internal
 public record Installation(Path library, Optional<Path> commandLine, List<Path> classPath) {
 
-    static final String MAIN_CLASS = "dev.lockstep.cli.Lockstep";
+    /** The class that starts the command line. */
+    public static final String MAIN_CLASS = "dev.lockstep.cli.Lockstep";
 
     /** Returns the installation of this JVM. */
     public static Installation current() {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.cli.CapturedOutput;
 import dev.lockstep.cli.Lockstep;
-import dev.lockstep.cli.PluginClassLoader;
+import dev.lockstep.cli.shared.PluginClassLoader;
 import dev.lockstep.probe.CallScanner;
 import dev.lockstep.probe.Leak;
 import dev.lockstep.probe.Probes;

@@ -1,5 +1,9 @@
 package dev.lockstep.cli;
 
+import dev.lockstep.cli.shared.ExitCode;
+import dev.lockstep.cli.shared.HelpTopics;
+import dev.lockstep.cli.shared.Subcommand;
+import dev.lockstep.cli.shared.Terminal;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine;

@@ -20,6 +20,18 @@ import dev.lockstep.cli.run.CalibrateCommand;
 import dev.lockstep.cli.run.PredictCommand;
 import dev.lockstep.cli.run.RealCommand;
 import dev.lockstep.cli.run.RunCommand;
+import dev.lockstep.cli.shared.AddedProtocols;
+import dev.lockstep.cli.shared.ExitCode;
+import dev.lockstep.cli.shared.Failures;
+import dev.lockstep.cli.shared.FatalErrorHandler;
+import dev.lockstep.cli.shared.ListCommand;
+import dev.lockstep.cli.shared.OptionNames;
+import dev.lockstep.cli.shared.OptionValues;
+import dev.lockstep.cli.shared.StandardOutput;
+import dev.lockstep.cli.shared.Subcommand;
+import dev.lockstep.cli.shared.Terminal;
+import dev.lockstep.cli.shared.VersionText;
+import dev.lockstep.cli.shared.WatchedRun;
 import dev.lockstep.cli.study.BaselineCommand;
 import dev.lockstep.cli.study.BaselineCompareCommand;
 import dev.lockstep.cli.study.BaselineListCommand;
@@ -34,10 +46,7 @@ import dev.lockstep.cli.study.TuneCommand;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.library.Libraries;
 import dev.lockstep.library.OutdatedLibraryException;
-import dev.lockstep.node.Internal;
-import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.store.ConsoleText;
-import dev.lockstep.store.LockstepVersion;
 import java.io.File;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -53,7 +62,6 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
@@ -68,7 +76,7 @@ import picocli.CommandLine.Model.UsageMessageSpec;
         name = "lockstep",
         description = "Deterministic discrete-event simulation of consensus protocols, with fault injection.",
         mixinStandardHelpOptions = true,
-        versionProvider = Lockstep.Version.class,
+        versionProvider = VersionText.class,
         customSynopsis = "lockstep [--with PATH] COMMAND [OPTIONS]    (also: --help, --version)",
         footer = {
             "",
@@ -132,7 +140,7 @@ public final class Lockstep {
     /** Runs a command, as one run of {@code --watch} unless {@code watched} is null. */
     static int execute(String[] args, Terminal terminal, @Nullable WatchedRun watched) {
         if (isOnly(args, VERSION_OPTIONS)) {
-            terminal.out().println(new Version().getVersion()[0]);
+            terminal.out().println(new VersionText().getVersion()[0]);
             return ExitCode.HELD;
         }
         if (args.length == 0 || isOnly(args, HELP_OPTIONS)) {
@@ -175,7 +183,7 @@ public final class Lockstep {
     private record Group(String heading, List<Entry> entries) {}
 
     private static CommandLine parser(Subcommand command, Subcommand... subcommands) {
-        return command.parser(subcommands);
+        return command.parser(Lockstep::command, subcommands);
     }
 
     private static List<Entry> runCommands(Terminal terminal) {
@@ -289,7 +297,7 @@ public final class Lockstep {
                 new Entry(
                         "list",
                         "List experiments, protocols, faults, Byzantine behaviours or metrics",
-                        () -> ListCommand.withTopics(terminal)),
+                        () -> ListCommand.withTopics(Lockstep::command, terminal)),
                 new Entry(
                         "schema", "Print the JSON Schema of scenario files", () -> parser(new SchemaCommand(terminal))),
                 new Entry(
@@ -339,7 +347,7 @@ public final class Lockstep {
     }
 
     /** Returns the arguments of a command, which is not going to be executed. */
-    static CommandSpec command(String name) {
+    private static CommandSpec command(String name) {
         PrintStream discarded = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
         return Objects.requireNonNull(commandLine(new Terminal(discarded, discarded), name, null)
                         .getSubcommands()
@@ -378,18 +386,5 @@ public final class Lockstep {
                         : lockstep.added.execute(parsed, watched))
                 .setParameterExceptionHandler(new Failures(terminal))
                 .setExecutionExceptionHandler(new Failures(terminal));
-    }
-
-    /** Provides the output of {@code --version}. */
-    @Internal
-    public static final class Version implements IVersionProvider {
-
-        @Override
-        public String[] getVersion() {
-            return new String[] {
-                "lockstep " + LockstepVersion.current() + " on JDK " + System.getProperty("java.runtime.version")
-                        + " of " + System.getProperty("java.vendor") + " (release " + RuntimeRevision.LATEST + ")"
-            };
-        }
     }
 }

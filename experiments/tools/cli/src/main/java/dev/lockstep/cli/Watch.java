@@ -1,6 +1,12 @@
 package dev.lockstep.cli;
 
-import dev.lockstep.cli.WatchedInputs.Changes;
+import dev.lockstep.cli.shared.ExitCode;
+import dev.lockstep.cli.shared.FileVersions;
+import dev.lockstep.cli.shared.Terminal;
+import dev.lockstep.cli.shared.Watchable;
+import dev.lockstep.cli.shared.WatchedInputs;
+import dev.lockstep.cli.shared.WatchedInputs.Changes;
+import dev.lockstep.cli.shared.WatchedRun;
 import dev.lockstep.data.Comparators;
 import dev.lockstep.data.InvalidInputException;
 import java.lang.management.ManagementFactory;
@@ -77,14 +83,8 @@ final class Watch {
         this.ticker = ticker;
     }
 
-    /** Returns the parser of the subcommand that the command line names. */
-    static CommandLine innermost(ParseResult parsed) {
-        List<CommandLine> commands = parsed.asCommandLineList();
-        return commands.getLast();
-    }
-
     static boolean isRequested(ParseResult parsed) {
-        return innermost(parsed).getCommand() instanceof Watchable command && command.isWatchRequested();
+        return WatchedRun.innermost(parsed).getCommand() instanceof Watchable command && command.isWatchRequested();
     }
 
     /** Watches the parsed command until the process is terminated or this thread is interrupted. */
@@ -93,7 +93,7 @@ final class Watch {
         if (ofHelp != null) {
             return ofHelp;
         }
-        CommandLine command = innermost(parsed);
+        CommandLine command = WatchedRun.innermost(parsed);
         try {
             command.<Watchable>getCommand().validateBeforeWatching();
         } catch (InvalidInputException e) {
@@ -139,7 +139,7 @@ final class Watch {
         }
         WatchedRun run = new WatchedRun(new WatchedInputs(versions), threads);
         current = run;
-        run.start(arguments, terminal);
+        run.start(() -> Lockstep.execute(arguments.toArray(String[]::new), terminal, run), terminal);
         return run;
     }
 

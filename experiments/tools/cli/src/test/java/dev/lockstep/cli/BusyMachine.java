@@ -1,5 +1,7 @@
 package dev.lockstep.cli;
 
+import dev.lockstep.cli.shared.ExitCode;
+
 /** Keeps tests of real runs independent of the machine's other load, which leaves a threshold on timings undecided. */
 public final class BusyMachine {
 

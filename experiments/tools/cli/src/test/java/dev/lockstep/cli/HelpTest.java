@@ -2,6 +2,7 @@ package dev.lockstep.cli;
 
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import dev.lockstep.cli.shared.Terminal;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.util.ArrayList;

@@ -2,6 +2,7 @@ package dev.lockstep.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.cli.shared.ExitCode;
 import dev.lockstep.data.LockstepMapper;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.lockstep.cli.failure;
 
-import dev.lockstep.cli.CommandSession;
+import dev.lockstep.cli.shared.CommandSession;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.Suggestions;

@@ -1,8 +1,8 @@
 package dev.lockstep.cli.failure;
 
-import dev.lockstep.cli.ExitCode;
-import dev.lockstep.cli.Subcommand;
-import dev.lockstep.cli.Terminal;
+import dev.lockstep.cli.shared.ExitCode;
+import dev.lockstep.cli.shared.Subcommand;
+import dev.lockstep.cli.shared.Terminal;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.kernel.DivergenceFinder;
 import dev.lockstep.node.RuntimeRevision;

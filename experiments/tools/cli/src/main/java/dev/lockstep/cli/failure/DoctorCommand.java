@@ -1,12 +1,12 @@
 package dev.lockstep.cli.failure;
 
-import dev.lockstep.cli.AddedProtocols;
-import dev.lockstep.cli.ExitCode;
-import dev.lockstep.cli.PluginClassLoader;
-import dev.lockstep.cli.SeedOption;
-import dev.lockstep.cli.SetOption;
-import dev.lockstep.cli.Subcommand;
-import dev.lockstep.cli.Terminal;
+import dev.lockstep.cli.shared.AddedProtocols;
+import dev.lockstep.cli.shared.ExitCode;
+import dev.lockstep.cli.shared.PluginClassLoader;
+import dev.lockstep.cli.shared.SeedOption;
+import dev.lockstep.cli.shared.SetOption;
+import dev.lockstep.cli.shared.Subcommand;
+import dev.lockstep.cli.shared.Terminal;
 import dev.lockstep.cost.JvmClassPath;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.doctor.ChildFailedException;
@@ -157,7 +157,7 @@ public final class DoctorCommand extends Subcommand {
                 List.of(JvmProfile.values()),
                 jdk == null ? ChildJvmRun.ownJdk() : jdk,
                 String.join(File.pathSeparator, classPath),
-                DoctorProcess.class.getName(),
+                "dev.lockstep.cli.DoctorProcess",
                 childArguments(changed),
                 loaded);
         try (ConsoleProgress progress = session.progress(ConsoleProgress.Unit.VIRTUAL_TIME)) {

@@ -1,12 +1,12 @@
 package dev.lockstep.cli.failure;
 
 import com.google.common.primitives.Ints;
-import dev.lockstep.cli.CommandLines;
-import dev.lockstep.cli.ExitCode;
-import dev.lockstep.cli.OptionValues;
-import dev.lockstep.cli.PictureOption;
-import dev.lockstep.cli.Subcommand;
-import dev.lockstep.cli.Terminal;
+import dev.lockstep.cli.shared.CommandLines;
+import dev.lockstep.cli.shared.ExitCode;
+import dev.lockstep.cli.shared.OptionValues;
+import dev.lockstep.cli.shared.PictureOption;
+import dev.lockstep.cli.shared.Subcommand;
+import dev.lockstep.cli.shared.Terminal;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.scenario.progress.ConsoleProgress;
 import dev.lockstep.store.Capsule;

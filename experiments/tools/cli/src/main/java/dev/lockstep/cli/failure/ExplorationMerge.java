@@ -1,6 +1,6 @@
 package dev.lockstep.cli.failure;
 
-import dev.lockstep.cli.CommandSession;
+import dev.lockstep.cli.shared.CommandSession;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.explore.hunt.Finding;
 import dev.lockstep.explore.hunt.HuntFile;

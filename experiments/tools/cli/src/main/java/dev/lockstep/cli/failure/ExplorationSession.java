@@ -3,7 +3,7 @@ package dev.lockstep.cli.failure;
 import static dev.lockstep.node.TimeUnits.ONE_SECOND_NANOS;
 
 import dev.lockstep.check.FailedCode;
-import dev.lockstep.cli.CommandSession;
+import dev.lockstep.cli.shared.CommandSession;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.execution.OrderedExecutor;
 import dev.lockstep.explore.corpus.CorpusStore;

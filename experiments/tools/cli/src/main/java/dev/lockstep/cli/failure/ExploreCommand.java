@@ -1,16 +1,16 @@
 package dev.lockstep.cli.failure;
 
-import dev.lockstep.cli.CommandLines;
-import dev.lockstep.cli.CommandSession;
-import dev.lockstep.cli.CommandSession.SharedOption;
-import dev.lockstep.cli.DistributionOptions;
-import dev.lockstep.cli.ExitCode;
-import dev.lockstep.cli.OptionValues;
-import dev.lockstep.cli.ScenarioSource;
-import dev.lockstep.cli.SeedOption;
-import dev.lockstep.cli.Subcommand;
-import dev.lockstep.cli.Terminal;
-import dev.lockstep.cli.Workers;
+import dev.lockstep.cli.shared.CommandLines;
+import dev.lockstep.cli.shared.CommandSession;
+import dev.lockstep.cli.shared.CommandSession.SharedOption;
+import dev.lockstep.cli.shared.DistributionOptions;
+import dev.lockstep.cli.shared.ExitCode;
+import dev.lockstep.cli.shared.OptionValues;
+import dev.lockstep.cli.shared.ScenarioSource;
+import dev.lockstep.cli.shared.SeedOption;
+import dev.lockstep.cli.shared.Subcommand;
+import dev.lockstep.cli.shared.Terminal;
+import dev.lockstep.cli.shared.Workers;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.NumberFormats;

@@ -1,7 +1,7 @@
 package dev.lockstep.cli.failure;
 
-import dev.lockstep.cli.CommandLines;
-import dev.lockstep.cli.CommandSession;
+import dev.lockstep.cli.shared.CommandLines;
+import dev.lockstep.cli.shared.CommandSession;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.execution.OrderedExecutor;
 import dev.lockstep.explore.hunt.Consequences;

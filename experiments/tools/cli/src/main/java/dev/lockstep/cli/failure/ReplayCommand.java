@@ -1,13 +1,13 @@
 package dev.lockstep.cli.failure;
 
-import dev.lockstep.cli.CommandLines;
-import dev.lockstep.cli.CommandSession.SharedOption;
-import dev.lockstep.cli.ExitCode;
-import dev.lockstep.cli.ExportOption;
-import dev.lockstep.cli.Exports;
-import dev.lockstep.cli.PictureOption;
-import dev.lockstep.cli.Subcommand;
-import dev.lockstep.cli.Terminal;
+import dev.lockstep.cli.shared.CommandLines;
+import dev.lockstep.cli.shared.CommandSession.SharedOption;
+import dev.lockstep.cli.shared.ExitCode;
+import dev.lockstep.cli.shared.ExportOption;
+import dev.lockstep.cli.shared.Exports;
+import dev.lockstep.cli.shared.PictureOption;
+import dev.lockstep.cli.shared.Subcommand;
+import dev.lockstep.cli.shared.Terminal;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.page.Banner;

@@ -1,7 +1,7 @@
 package dev.lockstep.cli.failure;
 
-import dev.lockstep.cli.CommandSession;
-import dev.lockstep.cli.ExitCode;
+import dev.lockstep.cli.shared.CommandSession;
+import dev.lockstep.cli.shared.ExitCode;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.page.Banner;

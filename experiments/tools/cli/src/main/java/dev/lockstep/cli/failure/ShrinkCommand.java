@@ -1,11 +1,11 @@
 package dev.lockstep.cli.failure;
 
-import dev.lockstep.cli.CommandSession.SharedOption;
-import dev.lockstep.cli.OptionValues;
-import dev.lockstep.cli.ShrinkSession;
-import dev.lockstep.cli.Subcommand;
-import dev.lockstep.cli.Terminal;
-import dev.lockstep.cli.Workers;
+import dev.lockstep.cli.shared.CommandSession.SharedOption;
+import dev.lockstep.cli.shared.OptionValues;
+import dev.lockstep.cli.shared.ShrinkSession;
+import dev.lockstep.cli.shared.Subcommand;
+import dev.lockstep.cli.shared.Terminal;
+import dev.lockstep.cli.shared.Workers;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.shrink.ShrinkLimits;
 import dev.lockstep.store.Capsule;

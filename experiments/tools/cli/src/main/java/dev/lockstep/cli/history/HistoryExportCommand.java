@@ -1,9 +1,9 @@
 package dev.lockstep.cli.history;
 
-import dev.lockstep.cli.CommandSession.SharedOption;
-import dev.lockstep.cli.ExitCode;
-import dev.lockstep.cli.Subcommand;
-import dev.lockstep.cli.Terminal;
+import dev.lockstep.cli.shared.CommandSession.SharedOption;
+import dev.lockstep.cli.shared.ExitCode;
+import dev.lockstep.cli.shared.Subcommand;
+import dev.lockstep.cli.shared.Terminal;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.history.ExportFormat;
 import dev.lockstep.history.HistoryFilter;

@@ -1,11 +1,11 @@
 package dev.lockstep.cli.history;
 
-import dev.lockstep.cli.AddedProtocols;
-import dev.lockstep.cli.CommandSession.SharedOption;
-import dev.lockstep.cli.ExitCode;
-import dev.lockstep.cli.Subcommand;
-import dev.lockstep.cli.Terminal;
-import dev.lockstep.cli.Workers;
+import dev.lockstep.cli.shared.AddedProtocols;
+import dev.lockstep.cli.shared.CommandSession.SharedOption;
+import dev.lockstep.cli.shared.ExitCode;
+import dev.lockstep.cli.shared.Subcommand;
+import dev.lockstep.cli.shared.Terminal;
+import dev.lockstep.cli.shared.Workers;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.serve.LabServer;
 import java.net.URI;

@@ -1,8 +1,8 @@
 package dev.lockstep.cli.init;
 
-import dev.lockstep.cli.ExitCode;
-import dev.lockstep.cli.Subcommand;
-import dev.lockstep.cli.Terminal;
+import dev.lockstep.cli.shared.ExitCode;
+import dev.lockstep.cli.shared.Subcommand;
+import dev.lockstep.cli.shared.Terminal;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.store.Installation;
 import dev.lockstep.store.LockstepVersion;

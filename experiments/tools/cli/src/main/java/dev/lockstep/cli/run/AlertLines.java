@@ -1,6 +1,6 @@
 package dev.lockstep.cli.run;
 
-import dev.lockstep.cli.CommandSession;
+import dev.lockstep.cli.shared.CommandSession;
 import dev.lockstep.threshold.ThresholdAlert;
 
 /** Prints the alerts of windowed thresholds to standard error as they occur. Thread-safe. */

@@ -1,6 +1,6 @@
 package dev.lockstep.cli.run;
 
-import dev.lockstep.cli.Watchable;
+import dev.lockstep.cli.shared.Watchable;
 import dev.lockstep.data.TextFiles;
 import dev.lockstep.scenario.ProgressListener;
 import java.nio.file.Files;

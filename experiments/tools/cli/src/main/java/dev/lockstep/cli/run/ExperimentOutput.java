@@ -1,6 +1,6 @@
 package dev.lockstep.cli.run;
 
-import dev.lockstep.cli.CommandSession;
+import dev.lockstep.cli.shared.CommandSession;
 import dev.lockstep.page.Block;
 import dev.lockstep.page.Preformatted;
 import dev.lockstep.page.Prose;

@@ -1,15 +1,15 @@
 package dev.lockstep.cli.run;
 
 import dev.lockstep.calibration.Calibration;
-import dev.lockstep.cli.CommandLines;
-import dev.lockstep.cli.CommandSession.SharedOption;
-import dev.lockstep.cli.ExportOption;
-import dev.lockstep.cli.MeasureOption;
-import dev.lockstep.cli.SeedOption;
-import dev.lockstep.cli.SetOption;
-import dev.lockstep.cli.Subcommand;
-import dev.lockstep.cli.Terminal;
-import dev.lockstep.cli.ThresholdOption;
+import dev.lockstep.cli.shared.CommandLines;
+import dev.lockstep.cli.shared.CommandSession.SharedOption;
+import dev.lockstep.cli.shared.ExportOption;
+import dev.lockstep.cli.shared.MeasureOption;
+import dev.lockstep.cli.shared.SeedOption;
+import dev.lockstep.cli.shared.SetOption;
+import dev.lockstep.cli.shared.Subcommand;
+import dev.lockstep.cli.shared.Terminal;
+import dev.lockstep.cli.shared.ThresholdOption;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.results.Outcome;

@@ -1,10 +1,10 @@
 package dev.lockstep.cli.run;
 
-import dev.lockstep.cli.CommandSession.SharedOption;
-import dev.lockstep.cli.ExperimentOptions;
-import dev.lockstep.cli.ScenarioSource;
-import dev.lockstep.cli.Subcommand;
-import dev.lockstep.cli.Terminal;
+import dev.lockstep.cli.shared.CommandSession.SharedOption;
+import dev.lockstep.cli.shared.ExperimentOptions;
+import dev.lockstep.cli.shared.ScenarioSource;
+import dev.lockstep.cli.shared.Subcommand;
+import dev.lockstep.cli.shared.Terminal;
 import dev.lockstep.experiment.Setting;
 import dev.lockstep.experiment.Verb;
 import dev.lockstep.metric.MetricRegistry;

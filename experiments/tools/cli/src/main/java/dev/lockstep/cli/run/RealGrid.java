@@ -1,10 +1,10 @@
 package dev.lockstep.cli.run;
 
-import dev.lockstep.cli.CommandEntryPoint;
-import dev.lockstep.cli.CommandSession;
-import dev.lockstep.cli.ExitCode;
-import dev.lockstep.cli.ExperimentOptions;
-import dev.lockstep.cli.RewrittenCommand;
+import dev.lockstep.cli.shared.CommandEntryPoint;
+import dev.lockstep.cli.shared.CommandSession;
+import dev.lockstep.cli.shared.ExitCode;
+import dev.lockstep.cli.shared.ExperimentOptions;
+import dev.lockstep.cli.shared.RewrittenCommand;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.experiment.Setting;
 import dev.lockstep.experiment.Setup;

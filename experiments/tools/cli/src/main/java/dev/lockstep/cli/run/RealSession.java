@@ -1,10 +1,10 @@
 package dev.lockstep.cli.run;
 
 import com.google.common.base.Throwables;
-import dev.lockstep.cli.CommandSession;
-import dev.lockstep.cli.ExitCode;
-import dev.lockstep.cli.ExportOption;
-import dev.lockstep.cli.Exports;
+import dev.lockstep.cli.shared.CommandSession;
+import dev.lockstep.cli.shared.ExitCode;
+import dev.lockstep.cli.shared.ExportOption;
+import dev.lockstep.cli.shared.Exports;
 import dev.lockstep.data.ExtendedObject;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.measure.LatencySummary;

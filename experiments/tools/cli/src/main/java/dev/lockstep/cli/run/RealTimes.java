@@ -1,6 +1,6 @@
 package dev.lockstep.cli.run;
 
-import dev.lockstep.cli.OptionValues;
+import dev.lockstep.cli.shared.OptionValues;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.scenario.MetricSelection;

@@ -1,7 +1,7 @@
 package dev.lockstep.cli.run;
 
-import dev.lockstep.cli.ExitCode;
-import dev.lockstep.cli.Lockstep;
+import dev.lockstep.cli.shared.ExitCode;
+import dev.lockstep.store.Installation;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
@@ -63,7 +63,7 @@ final class Relaunch {
         words.removeIf(word ->
                 word.startsWith("-XX:TieredStopAtLevel") || word.startsWith("-D" + CompilerChoice.FIRST_TIER_PROPERTY));
         words.add("-D" + PARENT_PROPERTY + "=" + ProcessHandle.current().pid());
-        words.addAll(List.of("-cp", System.getProperty("java.class.path"), Lockstep.class.getName()));
+        words.addAll(List.of("-cp", System.getProperty("java.class.path"), Installation.MAIN_CLASS));
         words.addAll(arguments);
         return words;
     }

@@ -1,6 +1,6 @@
 package dev.lockstep.cli.run;
 
-import dev.lockstep.cli.ReportFiles;
+import dev.lockstep.cli.shared.ReportFiles;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.host.Observer;
 import dev.lockstep.measure.linearizability.HistoryRecorder;

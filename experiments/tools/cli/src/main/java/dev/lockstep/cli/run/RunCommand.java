@@ -1,15 +1,15 @@
 package dev.lockstep.cli.run;
 
-import dev.lockstep.cli.CommandLines;
-import dev.lockstep.cli.CommandSession.SharedOption;
-import dev.lockstep.cli.ExperimentOptions;
-import dev.lockstep.cli.Exports;
-import dev.lockstep.cli.PictureOption;
-import dev.lockstep.cli.ScenarioSource;
-import dev.lockstep.cli.ShrinkSession;
-import dev.lockstep.cli.Subcommand;
-import dev.lockstep.cli.Terminal;
-import dev.lockstep.cli.Watchable;
+import dev.lockstep.cli.shared.CommandLines;
+import dev.lockstep.cli.shared.CommandSession.SharedOption;
+import dev.lockstep.cli.shared.ExperimentOptions;
+import dev.lockstep.cli.shared.Exports;
+import dev.lockstep.cli.shared.PictureOption;
+import dev.lockstep.cli.shared.ScenarioSource;
+import dev.lockstep.cli.shared.ShrinkSession;
+import dev.lockstep.cli.shared.Subcommand;
+import dev.lockstep.cli.shared.Terminal;
+import dev.lockstep.cli.shared.Watchable;
 import dev.lockstep.cli.study.GridOptions;
 import dev.lockstep.cli.study.GridRun;
 import dev.lockstep.data.InvalidInputException;

@@ -1,10 +1,10 @@
 package dev.lockstep.cli.run;
 
-import dev.lockstep.cli.CommandLines;
-import dev.lockstep.cli.CommandSession;
-import dev.lockstep.cli.ExitCode;
-import dev.lockstep.cli.Exports;
-import dev.lockstep.cli.Failures;
+import dev.lockstep.cli.shared.CommandLines;
+import dev.lockstep.cli.shared.CommandSession;
+import dev.lockstep.cli.shared.ExitCode;
+import dev.lockstep.cli.shared.Exports;
+import dev.lockstep.cli.shared.Failures;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.RecordCopy;

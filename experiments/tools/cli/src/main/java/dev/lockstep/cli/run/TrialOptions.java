@@ -1,7 +1,7 @@
 package dev.lockstep.cli.run;
 
-import dev.lockstep.cli.OptionValues;
-import dev.lockstep.cli.SeedOption;
+import dev.lockstep.cli.shared.OptionValues;
+import dev.lockstep.cli.shared.SeedOption;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.sweep.SweepPlan;

@@ -1,7 +1,7 @@
 package dev.lockstep.cli.study;
 
-import dev.lockstep.cli.Subcommand;
-import dev.lockstep.cli.Terminal;
+import dev.lockstep.cli.shared.Subcommand;
+import dev.lockstep.cli.shared.Terminal;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ParameterException;
 

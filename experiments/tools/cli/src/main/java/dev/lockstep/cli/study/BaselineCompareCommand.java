@@ -2,11 +2,11 @@ package dev.lockstep.cli.study;
 
 import dev.lockstep.bench.Baseline;
 import dev.lockstep.bench.GateChoice;
-import dev.lockstep.cli.CommandSession.SharedOption;
-import dev.lockstep.cli.ExperimentOptions;
-import dev.lockstep.cli.OptionValues;
-import dev.lockstep.cli.Subcommand;
-import dev.lockstep.cli.Terminal;
+import dev.lockstep.cli.shared.CommandSession.SharedOption;
+import dev.lockstep.cli.shared.ExperimentOptions;
+import dev.lockstep.cli.shared.OptionValues;
+import dev.lockstep.cli.shared.Subcommand;
+import dev.lockstep.cli.shared.Terminal;
 import dev.lockstep.cli.study.ComparedCases.Selected;
 import dev.lockstep.cost.CostComparison;
 import dev.lockstep.cost.Costs;

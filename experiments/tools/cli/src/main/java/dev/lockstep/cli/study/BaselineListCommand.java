@@ -1,11 +1,11 @@
 package dev.lockstep.cli.study;
 
 import dev.lockstep.bench.Baseline;
-import dev.lockstep.cli.CommandLines;
-import dev.lockstep.cli.CommandSession.SharedOption;
-import dev.lockstep.cli.ExitCode;
-import dev.lockstep.cli.Subcommand;
-import dev.lockstep.cli.Terminal;
+import dev.lockstep.cli.shared.CommandLines;
+import dev.lockstep.cli.shared.CommandSession.SharedOption;
+import dev.lockstep.cli.shared.ExitCode;
+import dev.lockstep.cli.shared.Subcommand;
+import dev.lockstep.cli.shared.Terminal;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.history.Document;
 import dev.lockstep.history.HistoryStore;

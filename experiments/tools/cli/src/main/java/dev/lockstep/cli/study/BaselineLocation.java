@@ -1,8 +1,8 @@
 package dev.lockstep.cli.study;
 
 import dev.lockstep.bench.SavedBaseline;
-import dev.lockstep.cli.CommandLines;
-import dev.lockstep.cli.CommandSession;
+import dev.lockstep.cli.shared.CommandLines;
+import dev.lockstep.cli.shared.CommandSession;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.Suggestions;
 import dev.lockstep.history.Document;

@@ -6,7 +6,7 @@ import dev.lockstep.bench.BenchGrades;
 import dev.lockstep.bench.BenchSuite;
 import dev.lockstep.bench.LongRuns;
 import dev.lockstep.bench.Spawning;
-import dev.lockstep.cli.CommandLines;
+import dev.lockstep.cli.shared.CommandLines;
 import dev.lockstep.report.setup.Origin;
 import dev.lockstep.report.setup.SetUpText;
 import dev.lockstep.report.setup.SweepLines;

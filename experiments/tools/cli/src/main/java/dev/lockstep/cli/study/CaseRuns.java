@@ -1,9 +1,9 @@
 package dev.lockstep.cli.study;
 
-import dev.lockstep.cli.CommandSession;
-import dev.lockstep.cli.ExitCode;
-import dev.lockstep.cli.ExperimentOptions;
-import dev.lockstep.cli.Exports;
+import dev.lockstep.cli.shared.CommandSession;
+import dev.lockstep.cli.shared.ExitCode;
+import dev.lockstep.cli.shared.ExperimentOptions;
+import dev.lockstep.cli.shared.Exports;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.metric.MetricConstants;
 import dev.lockstep.runner.SweepTask;

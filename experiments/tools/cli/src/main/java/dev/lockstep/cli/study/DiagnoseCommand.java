@@ -1,11 +1,11 @@
 package dev.lockstep.cli.study;
 
 import dev.lockstep.bottleneck.BottleneckAnalysis;
-import dev.lockstep.cli.CommandSession.SharedOption;
-import dev.lockstep.cli.ExitCode;
-import dev.lockstep.cli.ExperimentOptions;
-import dev.lockstep.cli.Subcommand;
-import dev.lockstep.cli.Terminal;
+import dev.lockstep.cli.shared.CommandSession.SharedOption;
+import dev.lockstep.cli.shared.ExitCode;
+import dev.lockstep.cli.shared.ExperimentOptions;
+import dev.lockstep.cli.shared.Subcommand;
+import dev.lockstep.cli.shared.Terminal;
 import dev.lockstep.experiment.Setting;
 import dev.lockstep.experiment.Verb;
 import dev.lockstep.metric.MetricRegistry;

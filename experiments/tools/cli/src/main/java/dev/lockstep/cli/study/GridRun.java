@@ -1,12 +1,12 @@
 package dev.lockstep.cli.study;
 
 import dev.lockstep.check.FailedCode;
-import dev.lockstep.cli.CommandLines;
-import dev.lockstep.cli.CommandSession;
-import dev.lockstep.cli.ExitCode;
-import dev.lockstep.cli.ExperimentOptions;
-import dev.lockstep.cli.Exports;
-import dev.lockstep.cli.ScenarioSource;
+import dev.lockstep.cli.shared.CommandLines;
+import dev.lockstep.cli.shared.CommandSession;
+import dev.lockstep.cli.shared.ExitCode;
+import dev.lockstep.cli.shared.ExperimentOptions;
+import dev.lockstep.cli.shared.Exports;
+import dev.lockstep.cli.shared.ScenarioSource;
 import dev.lockstep.comparison.ArmComparison;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.history.DuckDbLibrary;

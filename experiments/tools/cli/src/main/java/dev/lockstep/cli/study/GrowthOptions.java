@@ -1,8 +1,8 @@
 package dev.lockstep.cli.study;
 
-import dev.lockstep.cli.CommandSession;
-import dev.lockstep.cli.ExitCode;
-import dev.lockstep.cli.OptionValues;
+import dev.lockstep.cli.shared.CommandSession;
+import dev.lockstep.cli.shared.ExitCode;
+import dev.lockstep.cli.shared.OptionValues;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.data.Suggestions;

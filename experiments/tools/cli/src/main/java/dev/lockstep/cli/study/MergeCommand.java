@@ -1,12 +1,12 @@
 package dev.lockstep.cli.study;
 
-import dev.lockstep.cli.CommandEntryPoint;
-import dev.lockstep.cli.CommandSession.SharedOption;
-import dev.lockstep.cli.ExitCode;
-import dev.lockstep.cli.Subcommand;
-import dev.lockstep.cli.Terminal;
-import dev.lockstep.cli.ThresholdOption;
 import dev.lockstep.cli.failure.ExplorationMerge;
+import dev.lockstep.cli.shared.CommandEntryPoint;
+import dev.lockstep.cli.shared.CommandSession.SharedOption;
+import dev.lockstep.cli.shared.ExitCode;
+import dev.lockstep.cli.shared.Subcommand;
+import dev.lockstep.cli.shared.Terminal;
+import dev.lockstep.cli.shared.ThresholdOption;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.metric.MetricConstants;
 import dev.lockstep.metric.MetricRegistry;

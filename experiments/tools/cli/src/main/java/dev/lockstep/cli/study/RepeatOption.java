@@ -1,6 +1,6 @@
 package dev.lockstep.cli.study;
 
-import dev.lockstep.cli.CommandSession;
+import dev.lockstep.cli.shared.CommandSession;
 import dev.lockstep.cost.CostProcesses;
 import dev.lockstep.cost.Costs;
 import dev.lockstep.data.InvalidInputException;

@@ -1,13 +1,13 @@
 package dev.lockstep.cli.study;
 
-import dev.lockstep.cli.CommandEntryPoint;
-import dev.lockstep.cli.CommandLines;
-import dev.lockstep.cli.CommandSession;
-import dev.lockstep.cli.ExitCode;
-import dev.lockstep.cli.ExperimentOptions;
-import dev.lockstep.cli.OptionValues;
-import dev.lockstep.cli.RewrittenCommand;
-import dev.lockstep.cli.ScenarioSource;
+import dev.lockstep.cli.shared.CommandEntryPoint;
+import dev.lockstep.cli.shared.CommandLines;
+import dev.lockstep.cli.shared.CommandSession;
+import dev.lockstep.cli.shared.ExitCode;
+import dev.lockstep.cli.shared.ExperimentOptions;
+import dev.lockstep.cli.shared.OptionValues;
+import dev.lockstep.cli.shared.RewrittenCommand;
+import dev.lockstep.cli.shared.ScenarioSource;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.Suggestions;
 import dev.lockstep.experiment.Setting;

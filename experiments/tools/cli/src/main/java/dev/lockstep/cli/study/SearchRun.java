@@ -1,7 +1,7 @@
 package dev.lockstep.cli.study;
 
-import dev.lockstep.cli.CommandEntryPoint;
-import dev.lockstep.cli.CommandSession;
+import dev.lockstep.cli.shared.CommandEntryPoint;
+import dev.lockstep.cli.shared.CommandSession;
 import dev.lockstep.results.Outcome;
 import dev.lockstep.runner.SavedSearch;
 import dev.lockstep.runner.StudyTask;

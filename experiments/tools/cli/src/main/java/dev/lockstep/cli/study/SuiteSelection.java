@@ -4,7 +4,7 @@ import com.google.common.base.Suppliers;
 import dev.lockstep.bench.BenchSuite;
 import dev.lockstep.bench.FileOrigin;
 import dev.lockstep.bench.SuiteOrigin;
-import dev.lockstep.cli.ExperimentOptions;
+import dev.lockstep.cli.shared.ExperimentOptions;
 import dev.lockstep.store.Arguments;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.sweep.SweepExecution;

@@ -1,9 +1,9 @@
 package dev.lockstep.cli.study;
 
-import dev.lockstep.cli.CommandEntryPoint;
-import dev.lockstep.cli.CommandSession;
-import dev.lockstep.cli.ExperimentOptions;
-import dev.lockstep.cli.Exports;
+import dev.lockstep.cli.shared.CommandEntryPoint;
+import dev.lockstep.cli.shared.CommandSession;
+import dev.lockstep.cli.shared.ExperimentOptions;
+import dev.lockstep.cli.shared.Exports;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.execution.OrderedExecutor;

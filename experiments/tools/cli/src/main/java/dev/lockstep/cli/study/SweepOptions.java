@@ -1,6 +1,6 @@
 package dev.lockstep.cli.study;
 
-import dev.lockstep.cli.DistributionOptions;
+import dev.lockstep.cli.shared.DistributionOptions;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 

@@ -1,12 +1,12 @@
 package dev.lockstep.cli.study;
 
-import dev.lockstep.cli.CommandSession.SharedOption;
-import dev.lockstep.cli.ExitCode;
-import dev.lockstep.cli.ExperimentOptions;
-import dev.lockstep.cli.OptionValues;
-import dev.lockstep.cli.ScenarioSource;
-import dev.lockstep.cli.Subcommand;
-import dev.lockstep.cli.Terminal;
+import dev.lockstep.cli.shared.CommandSession.SharedOption;
+import dev.lockstep.cli.shared.ExitCode;
+import dev.lockstep.cli.shared.ExperimentOptions;
+import dev.lockstep.cli.shared.OptionValues;
+import dev.lockstep.cli.shared.ScenarioSource;
+import dev.lockstep.cli.shared.Subcommand;
+import dev.lockstep.cli.shared.Terminal;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.experiment.Setting;
 import dev.lockstep.experiment.Verb;

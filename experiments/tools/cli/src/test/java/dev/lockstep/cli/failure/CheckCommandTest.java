@@ -3,8 +3,8 @@ package dev.lockstep.cli.failure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.cli.CapturedOutput;
-import dev.lockstep.cli.ExitCode;
 import dev.lockstep.cli.Lockstep;
+import dev.lockstep.cli.shared.ExitCode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -2,10 +2,10 @@ package dev.lockstep.cli.failure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.cli.CommandSession;
-import dev.lockstep.cli.ExitCode;
-import dev.lockstep.cli.Terminal;
 import dev.lockstep.cli.Verbose;
+import dev.lockstep.cli.shared.CommandSession;
+import dev.lockstep.cli.shared.ExitCode;
+import dev.lockstep.cli.shared.Terminal;
 import dev.lockstep.debug.Debugger;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;

@@ -3,8 +3,8 @@ package dev.lockstep.cli.failure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.cli.CapturedOutput;
-import dev.lockstep.cli.ExitCode;
 import dev.lockstep.cli.Verbose;
+import dev.lockstep.cli.shared.ExitCode;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.explore.corpus.CorpusStore;
 import dev.lockstep.sampling.SampleSize;

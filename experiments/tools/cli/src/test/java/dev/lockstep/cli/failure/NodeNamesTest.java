@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import dev.lockstep.cli.CommandSession;
-import dev.lockstep.cli.Terminal;
+import dev.lockstep.cli.shared.CommandSession;
+import dev.lockstep.cli.shared.Terminal;
 import dev.lockstep.cluster.TestCluster;
 import dev.lockstep.debug.Debugger;
 import dev.lockstep.fault.Fault;

@@ -2,8 +2,8 @@ package dev.lockstep.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.cli.CommandSession;
-import dev.lockstep.cli.Terminal;
+import dev.lockstep.cli.shared.CommandSession;
+import dev.lockstep.cli.shared.Terminal;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.recording.Recorder;
 import dev.lockstep.scenario.Scenario;
