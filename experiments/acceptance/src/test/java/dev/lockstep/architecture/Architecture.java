@@ -3,6 +3,7 @@ package dev.lockstep.architecture;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.conditions.ArchConditions.be;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
@@ -22,6 +23,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.CompositeArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import com.tngtech.archunit.library.dependencies.SliceRule;
 import dev.lockstep.node.RecordClass;
 import dev.lockstep.threads.substitution.Replaces;
 import java.util.ArrayList;
@@ -56,6 +58,25 @@ final class Architecture {
             "management",
             "loader defined reflection",
             "guest");
+
+    static final List<String> EXPLORE_LAYERS =
+            List.of("generate", "enumerate", "corpus", "rounds", "guided", "exhaustive", "hunt", "store");
+
+    /** The classes that may use subpackages which use their package in turn, because neither side can move. {@code *} is any class. */
+    static final List<String> ABOVE_THEIR_SUBPACKAGES = List.of(
+            // They assemble the clients, checks and measures, which use the documented options and events. The manual
+            // has users copy
+            // the package and register its RaftProtocol or PbftProtocol.
+            "raft.RaftProtocol",
+            "pbft.PbftProtocol",
+            // They start the guests, which call the documented ServerClient. Branch counters take a protocol's package
+            // for all of its code.
+            "server.ServerProtocol",
+            "server.NodeLauncher",
+            // The documented Runner calls the engine, which takes the documented Scenario.
+            "scenario.*",
+            // The documented ClientMeasure calls the code that creates its results, such as LatencySummary.
+            "measure.*");
 
     private final String base;
     private final Map<String, List<String>> arrows = new LinkedHashMap<>();
@@ -150,14 +171,12 @@ final class Architecture {
 
     /** Returns one rule for each package that is divided into subpackages. */
     List<ArchRule> subpackages() {
-        return List.of(
-                layers("explore", List.of("generate", "enumerate", "store", "rounds", "guided", "exhaustive")),
-                layers("threads", GUEST_LAYERS));
+        return List.of(layers("explore", EXPLORE_LAYERS), layers("threads", GUEST_LAYERS));
     }
 
     /**
-     * Requires that each subpackage of {@code parent} is listed and depends only on those listed before it. The parent is exempt: its
-     * released types cannot move, and include both values that the subpackages use and entry points that call them.
+     * Requires that each subpackage of {@code parent} is listed and depends only on those listed before it. The parent has its own
+     * rule, {@link #noCyclesWithSubpackages}.
      *
      * @param lowestFirst the layers, each of which names one package, or several separated by spaces. A nested package needs its own entry
      */
@@ -197,12 +216,27 @@ final class Architecture {
                 .resideInAPackage(base + ".threads");
     }
 
-    /** Sibling packages form no cycle. Those of {@code threads} have {@link #GUEST_LAYERS} instead. */
+    /** Sibling packages form no cycle. */
     ArchRule noNestedCycles() {
-        return slices().matching(base + ".(*).(*)..")
-                .should()
-                .beFreeOfCycles()
-                .ignoreDependency(resideInAnyPackage(below("threads")), resideInAnyPackage(below("threads")))
+        return exceptKnownSiblings(
+                slices().matching(base + ".(*).(*)..").should().beFreeOfCycles());
+    }
+
+    /** No package is in a cycle with its subpackages, except through the given classes. */
+    ArchRule noCyclesWithSubpackages(List<String> exempt) {
+        SliceRule rule = exceptKnownSiblings(
+                exceptMetrics(slices().matching(base + ".(**)").should().beFreeOfCycles()));
+        for (String type : exempt) {
+            String parent = type.substring(0, type.lastIndexOf('.'));
+            String pattern = base + "." + type.replace(".", "\\.").replace("*", "[^.]+") + "(\\$.*)?";
+            rule = rule.ignoreDependency(nameMatching(pattern), resideInAnyPackage(below(parent + ".*")));
+        }
+        return rule.as("no package is in a cycle with its subpackages");
+    }
+
+    /** The subpackages of {@code threads} have {@link #GUEST_LAYERS} instead. */
+    private SliceRule exceptKnownSiblings(SliceRule rule) {
+        return rule.ignoreDependency(resideInAnyPackage(below("threads.*")), resideInAnyPackage(below("threads.*")))
                 // the theory takes the options of rumor spreading, whose check takes its bound from the theory
                 .ignoreDependency(
                         resideInAnyPackage(below("gossip.rumor")), JavaClass.Predicates.simpleName("Epidemics"));
@@ -219,17 +253,18 @@ final class Architecture {
 
     /** No two packages depend on each other, directly or around a corner. */
     ArchRule noCycles() {
-        return slices().matching(base + ".(*)..")
-                .should()
-                .beFreeOfCycles()
-                // value(Metric) of a result forwards to Metrics, whose released methods take that result
-                .ignoreDependency(base + ".scenario.RunResult", base + ".metric.Metrics")
+        return exceptMetrics(slices().matching(base + ".(*)..").should().beFreeOfCycles());
+    }
+
+    /** {@code value(Metric)} of a result forwards to {@code Metrics}, whose released methods take that result. */
+    private SliceRule exceptMetrics(SliceRule rule) {
+        return rule.ignoreDependency(base + ".scenario.RunResult", base + ".metric.Metrics")
                 .ignoreDependency(base + ".scenario.RealResult", base + ".metric.Metrics");
     }
 
     /**
-     * Requires that the classes which a type needs, and which need it in turn, are all in its package. The rules for slices miss a cycle
-     * between a package and its children.
+     * Requires that the classes which a type needs, and which need it in turn, are all in its package. This limits the cycles that
+     * {@link #ABOVE_THEIR_SUBPACKAGES} permits.
      */
     ArchRule noCycleOfPackagesThrough(String type) {
         return classes()

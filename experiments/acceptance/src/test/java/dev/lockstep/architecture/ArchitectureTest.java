@@ -22,6 +22,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
 
 /** Holds all modules to the {@link Architecture}, and shows on planted packages that each of its rules can fail. */
 @Tag("ci")
@@ -127,6 +129,7 @@ class ArchitectureTest {
                         ours.everyPackageHasItsPlace(),
                         ours.noCycles(),
                         ours.noNestedCycles(),
+                        ours.noCyclesWithSubpackages(Architecture.ABOVE_THEIR_SUBPACKAGES),
                         ours.theGuestJvmIsBelowItsApi(),
                         ours.jqwikIsOptional(),
                         ours.recordReflectionIsShared(),
@@ -225,8 +228,9 @@ class ArchitectureTest {
 
     @Test
     void aDependencyOnAHigherSubpackageIsFound() {
-        ArchRule rule =
-                ours.layers("explore", List.of("guided", "generate", "enumerate", "store", "rounds", "exhaustive"));
+        List<String> layers = new ArrayList<>(Architecture.EXPLORE_LAYERS);
+        Collections.swap(layers, layers.indexOf("guided"), layers.indexOf("generate"));
+        ArchRule rule = ours.layers("explore", layers);
 
         assertThat(rule.evaluate(ourClasses).getFailureReport().getDetails())
                 .anyMatch(line -> line.contains("explore.guided.") && line.contains("explore.generate."));
@@ -252,9 +256,20 @@ class ArchitectureTest {
         assertThat(failures(rule)).anyMatch(cycle -> cycle.contains("kernel") && cycle.contains("node"));
     }
 
+    @ParameterizedTest
+    @FieldSource("dev.lockstep.architecture.Architecture#ABOVE_THEIR_SUBPACKAGES")
+    void aCycleWithSubpackagesIsFoundUnlessItIsExempt(String type) {
+        ArchRule rule = ours.noCyclesWithSubpackages(without(Architecture.ABOVE_THEIR_SUBPACKAGES, type));
+        String parent = "dev.lockstep." + type.substring(0, type.lastIndexOf('.'));
+
+        assertThat(rule.evaluate(ourClasses.that(JavaClass.Predicates.resideInAPackage(parent + "..")))
+                        .hasViolation())
+                .isTrue();
+    }
+
     @Test
     void aSubpackageWithoutALayerIsFound() {
-        ArchRule rule = ours.layers("explore", List.of("generate", "enumerate", "store", "rounds", "guided"));
+        ArchRule rule = ours.layers("explore", without(Architecture.EXPLORE_LAYERS, "exhaustive"));
 
         assertThat(rule.evaluate(ourClasses).getFailureReport().getDetails())
                 .isNotEmpty()
@@ -299,6 +314,10 @@ class ArchitectureTest {
                 .singleElement()
                 .asString()
                 .contains("ClockedContract");
+    }
+
+    private static List<String> without(List<String> all, String omitted) {
+        return all.stream().filter(name -> !name.equals(omitted)).toList();
     }
 
     private List<String> brokenArrows() {
