@@ -18,9 +18,9 @@ class BomTest {
 
     @Test
     void theBomManagesNoLibraryOfProductionCode() throws Exception {
-        assertThat(select("distribution/bom/pom.xml", "/project/parent/artifactId"))
+        assertThat(select("../distribution/bom/pom.xml", "/project/parent/artifactId"))
                 .containsExactly("lockstep");
-        assertThat(select("distribution/bom/pom.xml", MANAGED + "groupId")).isEmpty();
+        assertThat(select("../distribution/bom/pom.xml", MANAGED + "groupId")).isEmpty();
         assertThat(select("../../pom.xml", MANAGED + "groupId"))
                 .containsOnly("dev.lockstep", "org.junit", "net.jqwik", "org.assertj");
     }

@@ -71,7 +71,7 @@ class GeneratedTablesTest {
                         .map(entry -> json(entry.getKey()) + ": " + json(entry.getValue()))
                         .collect(joining(",\n", "{\n", "\n}\n")));
         assertIsCurrent(
-                "experiments/tools/cli/src/main/resources/dev/lockstep/cli/checks.json",
+                "experiments/tools/cli/src/main/resources/dev/lockstep/cli/shared/checks.json",
                 CHECKS.stream().map(GeneratedTablesTest::json).collect(joining(",\n", "[\n", "\n]\n")));
     }
 

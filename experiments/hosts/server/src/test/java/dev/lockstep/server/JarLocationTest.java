@@ -90,8 +90,8 @@ public final class JarLocationTest {
     @Test
     void readingACapsuleLeavesItsOptionsUnchanged() throws IOException {
         Path file = directory.resolve("capsule.json");
-        try (InputStream in =
-                Files.newInputStream(Path.of("../../acceptance/src/test/resources/released/formats/dc2fe39/capsule-threaded.json"))) {
+        try (InputStream in = Files.newInputStream(
+                Path.of("../../acceptance/src/test/resources/released/formats/dc2fe39/capsule-threaded.json"))) {
             String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
             Files.writeString(file, text.replace("\"lastBoot\"", "\"jars\": [\"honey\"], \"lastBoot\""));
         }
