@@ -507,14 +507,6 @@ public final class CommandSession {
         return exitCode;
     }
 
-    /** Records the command as interrupted and releases its files, so that another process can take over. */
-    public void closeUnfinished() {
-        finish(ExitCode.INTERRUPTED);
-        close();
-        outputLocks.clear();
-        recorder = Recorder.none();
-    }
-
     /** Flushes all output, then lets an interrupted process exit. */
     void close() {
         outputLocks.values().forEach(DirectoryLock::close);

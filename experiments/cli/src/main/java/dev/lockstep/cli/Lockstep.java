@@ -109,7 +109,9 @@ public final class Lockstep {
                 ConsoleText.forConsole(err, "stderr", isInteractive),
                 isInteractive,
                 System.getenv());
-        System.exit(StandardOutput.finish(execute(args, terminal), terminal, stdout::failure));
+        String training = System.getProperty(Training.PROPERTY);
+        int exitCode = training == null ? execute(args, terminal) : Training.execute(training, terminal);
+        System.exit(StandardOutput.finish(exitCode, terminal, stdout::failure));
     }
 
     /**

@@ -18,7 +18,7 @@ public interface Watchable {
     void validateBeforeWatching();
 
     /** Returns whether a path names standard input, another open descriptor, a pipe or a device. */
-    static boolean isStream(String path) {
+    private static boolean isStream(String path) {
         File file = new File(path);
         boolean isDescriptor = Pattern.matches("-|/dev/stdin|/dev/fd/\\d+|/proc/self/fd/\\d+", path);
         return isDescriptor || (file.exists() && !file.isFile() && !file.isDirectory());

@@ -28,8 +28,4 @@ final class AlertLines {
         session.err().println((session.canRedraw() ? ERASE_LINE : "") + "alert: " + text);
         session.err().flush();
     }
-
-    synchronized boolean isEmpty() {
-        return lines == 0;
-    }
 }

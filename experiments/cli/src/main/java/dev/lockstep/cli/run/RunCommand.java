@@ -35,7 +35,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -129,25 +128,8 @@ public final class RunCommand extends Subcommand implements Watchable {
 
     @Override
     protected int execute() {
-        Relaunch.endWithParent();
-        CompilerChoice compilers = CompilerChoice.of(inputs.scenarios().get(0)).orElse(null);
-        if (compilers == null) {
-            return prepareAndRun(null);
-        }
-        try {
-            return compilers.trackingInputs(() -> prepareAndRun(compilers));
-        } catch (CompilerChoice.LongRunException e) {
-            session.closeUnfinished();
-            return Relaunch.execute(session.arguments());
-        }
-    }
-
-    private int prepareAndRun(@Nullable CompilerChoice compilers) {
         CatalogEntry entry = inputs.entry();
         if (inputs.hasSeveralCells() || grid.hasVariants()) {
-            if (compilers != null) {
-                compilers.beforeSeveralRuns();
-            }
             return runGrid(entry);
         }
         Scenario changed = inputs.scenario(MetricRegistry::of);
@@ -159,8 +141,6 @@ public final class RunCommand extends Subcommand implements Watchable {
         Seeds seeds = seeds(entry, entry.trials());
         if (seeds.count() == 1 && !grid.areGiven()) {
             session.reports().plotOverTimeByDefault();
-        } else if (compilers != null) {
-            compilers.beforeSeveralRuns();
         }
         validateOptions();
         if (seeds.count() > 1 || grid.areGiven()) {
@@ -192,13 +172,10 @@ public final class RunCommand extends Subcommand implements Watchable {
         experiment.reportHeapCauseTo(memoryCause);
         Optional.ofNullable(inputs.parallel()).ifPresent(experiment::parallel);
         experiment.repeatedBy(seed -> CommandLines.withProtocols(repeat(seed)));
-        if (compilers != null) {
-            experiment.chooseCompilers(compilers);
-        }
         try (Exports exports = inputs.export().parse(session, out, picture.files())) {
             exports.begin(changed, seeds.count());
             experiment.exportTo(exports);
-            return run(entry, experiment, artifacts, seeds);
+            return run(entry, experiment, artifacts);
         }
     }
 
@@ -263,13 +240,8 @@ public final class RunCommand extends Subcommand implements Watchable {
                 .withEach("--threshold", inputs.thresholds());
     }
 
-    private int run(CatalogEntry entry, TerminalSession experiment, RunArtifacts artifacts, Seeds seeds) {
-        if (Relaunch.isRelaunched() && seeds.count() == 1) {
-            // the first process has printed the heading
-            session.err().println("note: this run is longer than the last; restarting it with the optimizing compiler");
-        } else {
-            experiment.printHeading();
-        }
+    private int run(CatalogEntry entry, TerminalSession experiment, RunArtifacts artifacts) {
+        experiment.printHeading();
         try {
             entry.run(experiment);
         } catch (RuntimeException | Error e) {

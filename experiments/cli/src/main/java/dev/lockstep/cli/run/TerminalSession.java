@@ -32,7 +32,6 @@ import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Trial;
 import dev.lockstep.scenario.progress.ConsoleProgress;
-import dev.lockstep.scenario.progress.StopWatch;
 import dev.lockstep.scenario.progress.WorkMeter;
 import dev.lockstep.study.Frames;
 import dev.lockstep.study.sweep.ExperimentTrials;
@@ -94,8 +93,6 @@ final class TerminalSession implements ExperimentSession {
 
     private String detailsFingerprint = "";
 
-    private @Nullable CompilerChoice compilers;
-
     private int workers = Runtime.getRuntime().availableProcessors();
     private boolean areWorkersRequested;
     private Consumer<String> memoryCause = cause -> {};
@@ -131,11 +128,6 @@ final class TerminalSession implements ExperimentSession {
     void parallel(int count) {
         workers = count;
         areWorkersRequested = true;
-    }
-
-    /** Lets the length of the run decide which JIT compilers it and the next one get. */
-    void chooseCompilers(CompilerChoice choice) {
-        compilers = choice;
     }
 
     /** Sets the receiver of the cause to name if a single run exhausts the heap. */
@@ -252,7 +244,7 @@ final class TerminalSession implements ExperimentSession {
         try (ConsoleProgress progress = session.progress(ConsoleProgress.Unit.VIRTUAL_TIME)) {
             progress.simulating(List.of(scenario), 1);
             ProgressListener listener = ProgressListener.both(progress, run.stoppingWhen(session::isInterrupted));
-            result = interruptibly(() -> execute(run, ProgressListener.both(listener, heap.following(run))));
+            result = interruptibly(() -> run.execute(ProgressListener.both(listener, heap.following(run))));
         }
         session.requireNotAbandoned();
         details = RunDetails.of(run);
@@ -288,21 +280,6 @@ final class TerminalSession implements ExperimentSession {
     private <T> T interruptibly(Supplier<T> simulation) {
         return session.watchingInterrupt(
                 artifacts.folder() == null ? () -> session.expendable(simulation) : simulation);
-    }
-
-    private RunResult execute(Run run, ProgressListener listener) {
-        if (compilers == null) {
-            return run.execute(listener);
-        }
-        StopWatch watch = StopWatch.start();
-        // a restart would repeat the alerts
-        ProgressListener restarting =
-                compilers.listener(() -> session.isInterrupted() || !alerts.isEmpty() ? 0 : watch.cpuSeconds());
-        RunResult result = run.execute(ProgressListener.both(listener, restarting));
-        if (!session.isInterrupted()) {
-            compilers.completed(result.cpuSeconds());
-        }
-        return result;
     }
 
     @Override
