@@ -2,6 +2,7 @@ package dev.lockstep.scenario.liveness;
 
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
+import com.google.common.collect.Comparators;
 import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.fault.Fault;
@@ -92,7 +93,7 @@ public final class FaultTimes {
                 settled = until.plus(settling.apply(until.minus(since)));
             }
         }
-        Duration last = lastArrivalOfAnyType(ofLinks, ends);
+        Duration last = lastArrivalOfAnyType(delays(ofLinks, ends));
         return last.compareTo(settled) > 0 ? last : settled;
     }
 
@@ -121,41 +122,55 @@ public final class FaultTimes {
 
     /** Returns whether a fault, or one that it may inject, acts on links. */
     static boolean affectsLinks(Fault fault) {
-        return withInjected(fault).anyMatch(each -> FaultType.of(each).scope() == FaultType.Scope.LINKS);
+        return FaultType.of(fault).scope() == FaultType.Scope.LINKS
+                || withInjected(fault).anyMatch(each -> FaultType.of(each).scope() == FaultType.Scope.LINKS);
+    }
+
+    /**
+     * The longest delay that a fault adds while it is active.
+     *
+     * @param type the only type of message that it delays, or null for all
+     */
+    private record Delay(@Nullable String type, Duration from, Duration until, Duration longest) {}
+
+    private static List<Delay> delays(List<Fault> faults, FaultEnds ends) {
+        List<Delay> delays = new ArrayList<>();
+        for (Fault fault : faults) {
+            Duration longest = longestDelay(fault);
+            for (Fault injected : FaultType.handler(fault).mayInject(fault)) {
+                longest = longest.plus(longestDelay(injected));
+            }
+            Duration end = longest.isZero() ? null : ends.of(fault);
+            if (end != null) {
+                String type = fault instanceof LinkFault.DelayMessages late ? TypeNames.matchedBy(late.type()) : null;
+                delays.add(new Delay(type, fault.at(), end, longest));
+            }
+        }
+        return delays;
     }
 
     /** A message has one type, so the delays of different types do not add up. */
-    private static Duration lastArrivalOfAnyType(List<Fault> faults, FaultEnds ends) {
-        return faults.stream()
-                .flatMap(fault ->
-                        fault instanceof LinkFault.DelayMessages late ? Stream.of(typeOf(late)) : Stream.empty())
+    private static Duration lastArrivalOfAnyType(List<Delay> delays) {
+        return delays.stream()
+                .map(delay -> Optional.ofNullable(delay.type))
                 .distinct()
-                .map(type -> faults.stream()
-                        .filter(fault -> !(fault instanceof LinkFault.DelayMessages late)
-                                || typeOf(late).equals(type))
-                        .toList())
-                .map(ofType -> lastArrival(ofType, ends))
-                .max(Comparator.naturalOrder())
-                .orElseGet(() -> lastArrival(faults, ends));
-    }
-
-    private static String typeOf(LinkFault.DelayMessages fault) {
-        return TypeNames.matchedBy(fault.type());
+                .map(type -> lastArrival(delays, type.orElse(null)))
+                .reduce(Duration.ZERO, Comparators::max);
     }
 
     /**
      * Returns the latest arrival of a message that is sent just before a delay fault ends, and is delayed by all faults
      * active at that time.
+     *
+     * @param type the type of the message, or null for one that no fault names
      */
-    private static Duration lastArrival(List<Fault> faults, FaultEnds ends) {
+    private static Duration lastArrival(List<Delay> delays, @Nullable String type) {
         TreeMap<Duration, Duration> beginning = new TreeMap<>();
         TreeMap<Duration, Duration> ending = new TreeMap<>();
-        for (Fault fault : faults) {
-            Duration end = ends.of(fault);
-            Duration longest = withInjected(fault).map(FaultTimes::longestDelay).reduce(Duration.ZERO, Duration::plus);
-            if (end != null && !longest.isZero()) {
-                beginning.merge(fault.at(), longest, Duration::plus);
-                ending.merge(end, longest, Duration::plus);
+        for (Delay delay : delays) {
+            if (delay.type == null || delay.type.equals(type)) {
+                beginning.merge(delay.from, delay.longest, Duration::plus);
+                ending.merge(delay.until, delay.longest, Duration::plus);
             }
         }
         Duration latest = Duration.ZERO;
