@@ -22,8 +22,7 @@ import java.util.stream.Stream;
 @Internal
 public record Installation(Path library, Optional<Path> commandLine, List<Path> classPath) {
 
-    /** The class that starts the command line. */
-    public static final String MAIN_CLASS = "dev.lockstep.cli.Lockstep";
+    static final String MAIN_CLASS = "dev.lockstep.cli.Lockstep";
 
     /** Returns the installation of this JVM. */
     public static Installation current() {
