@@ -34,10 +34,10 @@ final class Training {
     private static List<String[]> commands(String directory) {
         return List.of(
                 // SVG is the only format that needs no fonts
-                command("run raft --duration 3s --plot", directory + "/figure.svg"),
-                command("run raft-across-regions --duration 6s --set faults=[] --json"),
-                command("run pbft --duration 2s"),
-                command("run gossip --duration 2s"),
+                command("run raft --history none --duration 3s --plot", directory + "/figure.svg"),
+                command("run raft-across-regions --history none --duration 6s --set faults=[] --json"),
+                command("run pbft --history none --duration 2s"),
+                command("run gossip --history none --duration 2s"),
                 command("explore raft --seeds 12 --out", directory + "/raft"),
                 command("explore pbft --seeds 3 --out", directory + "/pbft"));
     }
@@ -45,7 +45,7 @@ final class Training {
     private static String[] command(String words, String... paths) {
         List<String> command = new ArrayList<>(List.of(words.split(" ")));
         command.addAll(List.of(paths));
-        command.addAll(List.of("--history", "none", "--parallel", "1"));
+        command.addAll(List.of("--parallel", "1"));
         return command.toArray(String[]::new);
     }
 }
