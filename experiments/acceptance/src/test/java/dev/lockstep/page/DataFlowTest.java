@@ -60,6 +60,17 @@ class DataFlowTest {
                 .contains("origin of put k0 \"second\"", "reading its state changes it");
     }
 
+    @Test
+    void eachCopyOfABroadcastSaysWhenItLeaves() {
+        Scenario scenario = Scenario.fromYaml("""
+                {protocol: raft, nodes: 3, clients: 1, duration: 4s, costs: {sendMessage: 3ms},
+                 workload: {script: [{at: 3s, client: 0, kind: PUT, value: a}]}}
+                """);
+
+        assertThat(Recording.of(scenario, 1, null, 1_000, ProgressListener.NONE).dataFlow(120))
+                .anyMatch(line -> line.matches(".*sends AppendEntries.*put k0.*leaves 3ms later.*leaves 6ms later.*"));
+    }
+
     @Tag("ci")
     @Test
     void theSliceOfAPassingRunHasTheQuorumsOfItsElectionAndOfItsFirstWrite() {

@@ -363,7 +363,7 @@ final class DataFlowText {
         Map<String, Long> counts = copies.stream()
                 .sorted(Comparator.comparingInt(Transmission::to))
                 .collect(Collectors.groupingBy(
-                        copy -> receiver(copy.from(), copy.to()) + remark(sending, copy),
+                        copy -> receiver(copy.from(), copy.to()) + remarks(sending, copy),
                         LinkedHashMap::new,
                         Collectors.counting()));
         List<String> receivers = counts.entrySet().stream()
@@ -375,12 +375,20 @@ final class DataFlowText {
                 + DeviationText.parenthesized(DeviationText.twin(log.find(copies.get(0))));
     }
 
-    private static String remark(Dispatch sending, Transmission copy) {
-        if (!copy.outcome().isEmpty()) {
-            return " (" + copy.outcome() + ")";
+    private String remarks(Dispatch sending, Transmission copy) {
+        List<String> remarks = new ArrayList<>();
+        long leavesMillis =
+                TimeUnit.NANOSECONDS.toMillis(graph.departureDelayNanos(sending, copy.to(), copy.message()));
+        long handledMillis = TimeUnit.NANOSECONDS.toMillis(copy.endNanos() - sending.timeNanos());
+        if (leavesMillis > 0) {
+            remarks.add("leaves " + leavesMillis + "ms later");
         }
-        long millis = TimeUnit.NANOSECONDS.toMillis(copy.endNanos() - sending.timeNanos());
-        return millis < MIN_REPORTED_DELAY_MILLIS ? "" : " (handled " + millis + "ms later)";
+        if (!copy.outcome().isEmpty()) {
+            remarks.add(copy.outcome());
+        } else if (handledMillis >= MIN_REPORTED_DELAY_MILLIS) {
+            remarks.add("handled " + handledMillis + "ms later");
+        }
+        return remarks.isEmpty() ? "" : " (" + String.join("; ", remarks) + ")";
     }
 
     private String receiver(int from, int to) {

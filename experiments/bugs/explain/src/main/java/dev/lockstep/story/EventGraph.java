@@ -1,5 +1,6 @@
 package dev.lockstep.story;
 
+import com.google.common.base.Suppliers;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.ListMultimap;
@@ -17,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,6 +38,8 @@ final class EventGraph {
 
     /** The delivered messages, sorted by the event that sent them. */
     private final List<Dispatch> byCause;
+
+    private final Supplier<DepartureTimes> departures;
 
     /**
      * One copy of a message.
@@ -69,6 +73,7 @@ final class EventGraph {
     EventGraph(EventRecorder recorder) {
         dispatches = recorder.dispatches();
         observed = recorder.observedEvents();
+        departures = Suppliers.memoize(recorder::departureTimes);
 
         byNode = Multimaps.index(dispatches, Dispatch::node);
         byCause = dispatches.stream()
@@ -187,6 +192,11 @@ final class EventGraph {
                                         null)),
                         undelivered.get(event).stream())
                 .toList();
+    }
+
+    /** Returns how long after an event its message left for a node, or 0 if that is not recorded. */
+    long departureDelayNanos(Dispatch sending, int to, Message message) {
+        return departures.get().of(sending.event(), to, message).orElse(sending.timeNanos()) - sending.timeNanos();
     }
 
     /** Returns the recent messages that no retained event handled, in the order of sending. */

@@ -1,5 +1,6 @@
 package dev.lockstep.story;
 
+import com.google.common.math.IntMath;
 import dev.lockstep.check.ViolationFacts;
 import dev.lockstep.host.DropReason;
 import dev.lockstep.host.NodeLifecycle;
@@ -42,6 +43,7 @@ final class EventRecorder implements DispatchListener, Observer, TriggerListener
     private final RingBuffer<Loss> losses = new RingBuffer<>(MAX_LOSSES);
     private final RingBuffer<EventGraph.Transmission> departures = new RingBuffer<>(MAX_DEPARTURES);
     private final RingBuffer<Held> held = new RingBuffer<>(MAX_DEPARTURES);
+    private final RingBuffer<DepartureTimes.Departure> departureTimes;
     private final RingBuffer<Long> syncs;
     private final TreeSet<Long> crashesAndRestarts = new TreeSet<>();
     private final LibraryLog log;
@@ -86,6 +88,8 @@ final class EventRecorder implements DispatchListener, Observer, TriggerListener
         this.capacity = capacity;
         this.dispatches = new RingBuffer<>(capacity);
         this.observedEvents = new RingBuffer<>(capacity);
+        // each retained event may handle a message, and others are lost or still on their way
+        this.departureTimes = new RingBuffer<>(IntMath.saturatedAdd(capacity, MAX_LOSSES + MAX_DEPARTURES));
         this.syncs = new RingBuffer<>(capacity);
         this.log = new LibraryLog(capacity);
         this.notables = notables;
@@ -178,6 +182,7 @@ final class EventRecorder implements DispatchListener, Observer, TriggerListener
         waits.add(loss);
         if (!isStopped) {
             losses.add(loss);
+            departureTimes.add(new DepartureTimes.Departure(cause, to, message, sentNanos));
         }
     }
 
@@ -194,6 +199,7 @@ final class EventRecorder implements DispatchListener, Observer, TriggerListener
         waits.sent(sentNanos, from, to, message.kindName());
         if (!isStopped) {
             departures.add(new EventGraph.Transmission(cause, from, to, message, arrivesNanos, 0, null));
+            departureTimes.add(new DepartureTimes.Departure(cause, to, message, sentNanos));
         }
     }
 
@@ -228,6 +234,10 @@ final class EventRecorder implements DispatchListener, Observer, TriggerListener
         return departures.inOrder();
     }
 
+    DepartureTimes departureTimes() {
+        return new DepartureTimes(departureTimes.inOrder());
+    }
+
     /** Returns the latest activity of each node. */
     WaitLog waits() {
         return waits;
@@ -237,6 +247,7 @@ final class EventRecorder implements DispatchListener, Observer, TriggerListener
     void clear() {
         dispatches.clear();
         observedEvents.clear();
+        departureTimes.clear();
         log.clear();
     }
 

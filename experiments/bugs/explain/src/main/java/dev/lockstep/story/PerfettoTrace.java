@@ -6,9 +6,12 @@ import dev.lockstep.node.Message;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.state.ContentText;
 import dev.lockstep.trace.Dispatch;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -18,7 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
  * arrows between slices, and protocol events become instant events.
  *
  * <p>The format requires the slices of a thread to nest or be disjoint. Ours are disjoint, so that each arrow binds to
- * one slice.
+ * one slice. A message that leaves after the event that sent it therefore has a slice of its own.
  */
 final class PerfettoTrace {
 
@@ -30,30 +33,42 @@ final class PerfettoTrace {
     private static final long STEP_NANOS = 1 + GAP_NANOS;
 
     private final ArrayNode events = JsonNodeFactory.instance.arrayNode();
-    private final List<Dispatch> dispatches;
-    /** The slices, indexed like {@link #dispatches}. */
-    private final long[] startNanos;
 
-    private final long[] durationNanos;
+    /** The handling of an event, or the departure of the message that the event handles. */
+    private static final class Slice {
+        final Dispatch dispatch;
+        final boolean isDeparture;
+        final int node;
+        final long timeNanos;
 
-    private PerfettoTrace(List<Dispatch> dispatches) {
-        this.dispatches = dispatches;
-        this.startNanos = new long[dispatches.size()];
-        this.durationNanos = new long[dispatches.size()];
-        layOut();
+        /** The slice that must precede this one: the departure of a message, or the event that sent it. */
+        final @Nullable Slice cause;
+
+        long startNanos;
+        long durationNanos = SLICE_NANOS;
+
+        Slice(Dispatch dispatch, boolean isDeparture, int node, long timeNanos, @Nullable Slice cause) {
+            this.dispatch = dispatch;
+            this.isDeparture = isDeparture;
+            this.node = node;
+            this.timeNanos = timeNanos;
+            this.cause = cause;
+        }
     }
 
+    private PerfettoTrace() {}
+
     static String text(Recording recording, List<Dispatch> dispatches) {
-        PerfettoTrace trace = new PerfettoTrace(dispatches);
+        PerfettoTrace trace = new PerfettoTrace();
         EventFormatter formatter = recording.formatter();
         for (int node = 0; node < recording.cluster().size(); node++) {
             ObjectNode name = trace.add("M", "thread_name", node, 0);
             name.remove("ts");
             name.putObject("args").put("name", formatter.name(node));
         }
-        for (int i = 0; i < dispatches.size(); i++) {
-            trace.addSlice(i);
-        }
+        List<Slice> slices = slices(recording.graph(), dispatches);
+        layOut(slices);
+        slices.forEach(trace::addSlice);
         for (DiagramHeader.Mark mark :
                 DiagramHeader.of(recording, dispatches, 0, List.of()).marks()) {
             trace.add("i", mark.text(), mark.node(), mark.time()).put("s", "t");
@@ -69,52 +84,65 @@ final class PerfettoTrace {
         return root.toString();
     }
 
+    /** Returns the slices in the order of time, each after its cause. */
+    private static List<Slice> slices(EventGraph graph, List<Dispatch> dispatches) {
+        List<Slice> slices = new ArrayList<>();
+        Map<Long, Slice> byEvent = new HashMap<>();
+        for (Dispatch dispatch : dispatches) {
+            Slice sender = dispatch.kind() == Dispatch.Kind.MESSAGE ? byEvent.get(dispatch.cause()) : null;
+            Slice cause = null;
+            if (sender != null && sender.node != dispatch.node()) {
+                long delayNanos =
+                        graph.departureDelayNanos(sender.dispatch, dispatch.node(), (Message) dispatch.content());
+                cause = sender;
+                if (delayNanos > 0) {
+                    cause = new Slice(dispatch, true, sender.node, sender.timeNanos + delayNanos, sender);
+                    slices.add(cause);
+                }
+            }
+            if (dispatch.node() >= 0) {
+                Slice handling = new Slice(dispatch, false, dispatch.node(), dispatch.timeNanos(), cause);
+                slices.add(handling);
+                byEvent.put(dispatch.event(), handling);
+            }
+        }
+        slices.sort(Comparator.comparingLong(slice -> slice.timeNanos));
+        return slices;
+    }
+
     /** Delays a slice just enough to follow its cause and its node's previous slice, and shortens that one to fit. */
-    private void layOut() {
-        Map<Integer, Integer> latestOfNode = new HashMap<>();
-        for (int i = 0; i < dispatches.size(); i++) {
-            Dispatch dispatch = dispatches.get(i);
-            int sender = sender(dispatch);
-            startNanos[i] = Math.max(dispatch.timeNanos(), sender < 0 ? 0 : startNanos[sender] + STEP_NANOS);
-            durationNanos[i] = SLICE_NANOS;
-            Integer previous = latestOfNode.put(dispatch.node(), i);
+    private static void layOut(List<Slice> slices) {
+        Map<Integer, Slice> latestOfNode = new HashMap<>();
+        for (Slice slice : slices) {
+            slice.startNanos = Math.max(slice.timeNanos, slice.cause == null ? 0 : slice.cause.startNanos + STEP_NANOS);
+            Slice previous = latestOfNode.put(slice.node, slice);
             if (previous != null) {
-                startNanos[i] = Math.max(startNanos[i], startNanos[previous] + STEP_NANOS);
-                durationNanos[previous] = Math.min(SLICE_NANOS, startNanos[i] - startNanos[previous] - GAP_NANOS);
+                slice.startNanos = Math.max(slice.startNanos, previous.startNanos + STEP_NANOS);
+                previous.durationNanos = Math.min(SLICE_NANOS, slice.startNanos - previous.startNanos - GAP_NANOS);
             }
         }
     }
 
-    /** Returns the index of the event in which another node sent this message, or -1 if the trace has none. */
-    private int sender(Dispatch dispatch) {
-        long cause = dispatch.cause() - dispatches.get(0).event();
-        if (dispatch.kind() != Dispatch.Kind.MESSAGE || cause < 0) {
-            return -1;
-        }
-        int node = dispatches.get((int) cause).node();
-        return node >= 0 && node != dispatch.node() ? (int) cause : -1;
-    }
-
-    private void addSlice(int index) {
-        Dispatch dispatch = dispatches.get(index);
-        if (dispatch.node() < 0) {
+    private void addSlice(Slice slice) {
+        Dispatch dispatch = slice.dispatch;
+        String content = ContentText.of(dispatch.content(), ContentText.MAX_EXPORTED_LENGTH);
+        String name = dispatch.kind() == Dispatch.Kind.MESSAGE ? ((Message) dispatch.content()).kindName() : content;
+        ObjectNode arguments = add("X", slice.isDeparture ? "send " + name : name, slice.node, slice.startNanos)
+                .put("dur", slice.durationNanos / NANOS_PER_MICRO)
+                .putObject("args");
+        if (slice.isDeparture) {
+            arguments.put("sentBy", dispatch.cause()).put("timeNanos", slice.timeNanos);
             return;
         }
-        String name = dispatch.kind() == Dispatch.Kind.MESSAGE
-                ? ((Message) dispatch.content()).kindName()
-                : ContentText.of(dispatch.content(), ContentText.MAX_EXPORTED_LENGTH);
-        add("X", name, dispatch.node(), startNanos[index])
-                .put("dur", durationNanos[index] / NANOS_PER_MICRO)
-                .putObject("args")
+        arguments
                 .put("event", dispatch.event())
-                .put("timeNanos", dispatch.timeNanos())
-                .put("content", ContentText.of(dispatch.content(), ContentText.MAX_EXPORTED_LENGTH));
-        int sender = sender(dispatch);
-        if (sender >= 0) {
-            add("s", name, dispatches.get(sender).node(), startNanos[sender])
+                .put("timeNanos", slice.timeNanos)
+                .put("content", content);
+        if (slice.cause != null) {
+            add("s", name, slice.cause.node, slice.cause.startNanos)
                     .put("cat", "message")
                     .put("id", dispatch.event());
-            add("f", name, dispatch.node(), startNanos[index])
+            add("f", name, slice.node, slice.startNanos)
                     .put("cat", "message")
                     .put("id", dispatch.event())
                     .put("bp", "e");

@@ -1,6 +1,7 @@
 package dev.lockstep.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.scenario.ProgressListener;
@@ -11,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
@@ -18,6 +20,9 @@ import tools.jackson.databind.JsonNode;
 class PerfettoTraceTest {
 
     private static final int EVENTS = 4_000;
+
+    private static final Scenario SLOW_SENDS =
+            Scenario.fromYaml("{protocol: raft, nodes: 3, clients: 0, costs: {sendMessage: 3ms}, duration: 5s}");
 
     @Tag("ci")
     @ParameterizedTest
@@ -49,7 +54,9 @@ class PerfettoTraceTest {
                             .isGreaterThan(ends.getOrDefault(event.path("tid").asInt(0), -1.0))
                             .isLessThan(end);
                     ends.put(event.path("tid").asInt(0), end);
-                    events.add(event.path("args").path("event").asLong(0));
+                    if (!event.path("args").has("sentBy")) {
+                        events.add(event.path("args").path("event").asLong(0));
+                    }
                 }
                 case "s" -> sent = start;
                 case "f" -> assertThat(start).isGreaterThan(sent);
@@ -62,5 +69,22 @@ class PerfettoTraceTest {
                         .filter(dispatch -> dispatch.node() >= 0)
                         .map(Dispatch::event)
                         .toList());
+    }
+
+    @Test
+    void theArrowsOfABroadcastBeginWhenEachCopyLeaves() {
+        Recording recording = Recording.of(SLOW_SENDS, 1, null, EVENTS, ProgressListener.NONE);
+        JsonNode trace = LockstepMapper.json().readTree(PerfettoTrace.text(recording, recording.latest(EVENTS)));
+
+        List<Double> micros = trace.path("traceEvents")
+                .valueStream()
+                .filter(event -> event.path("ph").asString("").equals("s")
+                        && event.path("name").asString("").equals("RequestVote"))
+                .map(event -> event.path("ts").asDouble(0))
+                .sorted()
+                .toList();
+
+        assertThat(micros).hasSize(2);
+        assertThat(micros.getLast() - micros.getFirst()).isCloseTo(3_000, within(10.0));
     }
 }
