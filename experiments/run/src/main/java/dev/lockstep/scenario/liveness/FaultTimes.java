@@ -2,7 +2,7 @@ package dev.lockstep.scenario.liveness;
 
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
-import com.google.common.collect.Comparators;
+import dev.lockstep.data.Comparators;
 import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.fault.Fault;
