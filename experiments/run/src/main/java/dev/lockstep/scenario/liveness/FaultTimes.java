@@ -122,8 +122,7 @@ public final class FaultTimes {
 
     /** Returns whether a fault, or one that it may inject, acts on links. */
     static boolean affectsLinks(Fault fault) {
-        return FaultType.of(fault).scope() == FaultType.Scope.LINKS
-                || withInjected(fault).anyMatch(each -> FaultType.of(each).scope() == FaultType.Scope.LINKS);
+        return withInjected(fault).anyMatch(each -> FaultType.of(each).scope() == FaultType.Scope.LINKS);
     }
 
     /**
@@ -136,10 +135,7 @@ public final class FaultTimes {
     private static List<Delay> delays(List<Fault> faults, FaultEnds ends) {
         List<Delay> delays = new ArrayList<>();
         for (Fault fault : faults) {
-            Duration longest = longestDelay(fault);
-            for (Fault injected : FaultType.handler(fault).mayInject(fault)) {
-                longest = longest.plus(longestDelay(injected));
-            }
+            Duration longest = withInjected(fault).map(FaultTimes::longestDelay).reduce(Duration.ZERO, Duration::plus);
             Duration end = longest.isZero() ? null : ends.of(fault);
             if (end != null) {
                 String type = fault instanceof LinkFault.DelayMessages late ? TypeNames.matchedBy(late.type()) : null;

@@ -8,8 +8,7 @@ import java.util.List;
 /**
  * The commands from which the launcher creates its AOT cache. The cache holds the classes that they load, and marks the
  * methods that they execute often. A marked method starts in the first compiler's fast code, and is profiled for the
- * optimizing compiler only once it has proved hot. Any other method is profiled at once, which makes it about three
- * times as slow.
+ * optimizing compiler only once it has proved hot. Any other method is profiled at once, which slows it down.
  *
  * <p>Every command pays a little for each cached class, so this list has only what people wait for most often.
  */
