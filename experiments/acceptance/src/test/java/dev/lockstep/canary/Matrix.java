@@ -30,6 +30,9 @@ final class Matrix {
     /** With {@code -Dcanary=all}, no cell is left out to save time. */
     static final boolean IS_COMPLETE = "all".equals(System.getProperty("canary"));
 
+    /** With {@code -Dcanary=each}, even the costliest entry points get the three verdicts. */
+    static final boolean HAS_EVERY_ENTRY_POINT = IS_COMPLETE || "each".equals(System.getProperty("canary"));
+
     /** More cells at once would starve each other of CPU time, which fails their checks. */
     private static final int REAL_TIME_CELLS = 12;
 

@@ -36,7 +36,7 @@ class SameVerdictTest {
     List<DynamicTest> everyEntryPointGivesTheSameVerdict() {
         Matrix matrix = new Matrix();
         for (EntryPoint entry : EntryPoint.values()) {
-            if (!Matrix.IS_COMPLETE && entry.cost() > MAX_USUAL_COST) {
+            if (!Matrix.HAS_EVERY_ENTRY_POINT && entry.cost() > MAX_USUAL_COST) {
                 continue;
             }
             for (CheckStatus expected : VERDICTS) {

@@ -2,6 +2,7 @@ package dev.lockstep.curves;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.base.Splitter;
 import dev.lockstep.random.Mix;
 import dev.lockstep.sampling.SampleSize;
 import dev.lockstep.stranger.ProtocolCopies;
@@ -11,12 +12,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Requires that a worse resource never gives a better result, and that no curve jumps, except for a listed {@link Cause}.
- * {@code -Dcurves=REGEX} selects curves by name instead of the sample, and prints them.
+ * {@code -Dcurves=REGEX} selects curves by name instead of the sample, and prints them. {@code -Dcurves.slice=K/N} selects every Nth
+ * curve, from the Kth.
  */
 @Tag("slow")
 @Tag("curves")
@@ -76,7 +79,21 @@ class CurvesTest {
                 .isFalse();
     }
 
+    private static List<Curve> slice(String fraction) {
+        List<Integer> numbers =
+                Splitter.on('/').splitToStream(fraction).map(Integer::valueOf).toList();
+        List<Curve> all = Curve.all();
+        return IntStream.iterate(
+                        numbers.getFirst() - 1, index -> index < all.size(), index -> index + numbers.getLast())
+                .mapToObj(all::get)
+                .toList();
+    }
+
     private static List<Curve> sample() {
+        String slice = System.getProperty("curves.slice");
+        if (slice != null) {
+            return slice(slice);
+        }
         long salt = Mix.mix64(SampleSize.firstSeed());
         return Curve.all().stream()
                 .sorted(Comparator.comparingLong(
