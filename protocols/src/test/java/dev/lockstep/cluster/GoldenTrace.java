@@ -2,6 +2,7 @@ package dev.lockstep.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.golden.Golden;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +13,7 @@ import java.util.stream.Stream;
 /**
  * Runs a file of {@code src/test/resources/traces}: {@code #} comments and {@link TraceCluster} commands, each followed by its indented
  * output. The first command is {@code cluster REPLICAS FEATURE...}. In the output, {@code n0 -> n1} is a delivered message, {@code n0 -x
- * n1} a dropped one, and {@code n1:} an event. With {@code -Dtraces=rewrite} the output in the files is replaced instead of compared.
+ * n1} a dropped one, and {@code n1:} an event. {@code .ci/rewrite-golden} replaces the output in the files.
  */
 public final class GoldenTrace {
 
@@ -32,13 +33,7 @@ public final class GoldenTrace {
     /** Runs a trace on the cluster that {@code factory} creates from the number of replicas and the features. */
     public static void verify(Path file, BiFunction<Integer, List<String>, TraceCluster<?>> factory)
             throws IOException {
-        String actual = run(file, factory);
-        if ("rewrite".equals(System.getProperty("traces"))) {
-            Files.writeString(file, actual);
-        }
-        assertThat(actual.lines().toList())
-                .as("%s: if the change is intended, run with -Dtraces=rewrite and review the diff", file)
-                .containsExactlyElementsOf(Files.readAllLines(file));
+        Golden.verifyFile(file, run(file, factory));
     }
 
     private static String run(Path file, BiFunction<Integer, List<String>, TraceCluster<?>> factory)

@@ -3,6 +3,7 @@ package dev.lockstep.pbft;
 import static dev.lockstep.pbft.PbftCluster.OPTIONS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.golden.Golden;
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.pbft.PbftOptions.Authentication;
 import dev.lockstep.pbft.PbftOptions.Persistence;
@@ -17,6 +18,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whole clusters under faults; all invariants are checked after each event. */
 class PbftClusterTest {
+
+    private static final Golden GOLDEN = Golden.of(PbftClusterTest.class);
 
     private static final Duration HEALED = Duration.ofSeconds(4);
     private static final Duration END = Duration.ofSeconds(60);
@@ -172,9 +175,8 @@ class PbftClusterTest {
     @Test
     @Tag("golden")
     void clustersUnderFaultsHaveTheirFingerprints() {
-        assertThat(fingerprint(OPTIONS)).isEqualTo("3599b3053e209306");
-        assertThat(fingerprint(OPTIONS.withAuthentication(Authentication.SIGNATURES)))
-                .isEqualTo("5ddb00054f87e80");
+        GOLDEN.verify("MACs", fingerprint(OPTIONS));
+        GOLDEN.verify("signatures", fingerprint(OPTIONS.withAuthentication(Authentication.SIGNATURES)));
     }
 
     private static String fingerprint(PbftOptions options) {

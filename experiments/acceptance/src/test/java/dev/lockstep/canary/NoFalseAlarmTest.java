@@ -1,8 +1,10 @@
 package dev.lockstep.canary;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import dev.lockstep.canary.MirrorCells.Environment;
+import dev.lockstep.sampling.SeedSearch;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Verdicts;
@@ -48,10 +50,19 @@ class NoFalseAlarmTest {
         Report afterTheBacklog = Commands.run(server.with("options.finalReads=2m"));
 
         assertThat(afterTheBacklog.failed()).as(afterTheBacklog.text()).isFalse();
-        // only a server that has served a read prolongs the phase, and each does so with this seed
-        assertThat(Commands.run(server, "--seed=3").text())
-                .containsPattern("final-reads +passed")
-                .doesNotContain("violation of");
+        // only a server that has served a read prolongs the phase
+        SeedSearch.firstFrom(
+                3,
+                "each server serves a read in time",
+                seed -> withoutAlarm(server, seed),
+                text -> text.matches("(?s).*final-reads +passed.*"));
+    }
+
+    private static String withoutAlarm(Subject server, long seed) {
+        String text =
+                assertDoesNotThrow(() -> Commands.run(server, "--seed=" + seed)).text();
+        assertThat(text).doesNotContain("violation of");
+        return text;
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.metric.Metrics;
+import dev.lockstep.scenario.FastCluster;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.sweep.Estimate;
 import dev.lockstep.workload.Workloads;
@@ -128,14 +129,12 @@ class CapacityResultTest {
     /** At 5 ms for each message, the leader serves at most 200 requests a second, and progress is undecided far above that. */
     @Test
     void aCapacityLiesBetweenTwoRatesAndItsRejectedProbesFailNothing() {
-        Scenario slow = Scenario.fromYaml("""
+        Scenario slow = FastCluster.scenario("""
                 name: slow
                 protocol: raft
                 nodes: 3
                 clients: 2
-                network: {latency: 250us, congestionControl: NONE}
-                costs: {receiveMessage: 5ms, apply: 1us, receiveByteNanos: 0.5, sendByteNanos: 0.5}
-                disk: {fsync: {logNormal: {median: 100us, p90: 250us}}, writeByteNanos: 1}
+                costs: {receiveMessage: 5ms}
                 workload: {openLoop: {start: 1s, rate: 20}}
                 duration: 5s
                 """);

@@ -8,6 +8,8 @@ import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -16,17 +18,18 @@ class DocumentedFailuresTest {
 
     private static final Page MEMBERSHIP = Page.read(Path.of("../../docs/guide/raft-bug.md"));
     private static final Page LEASES = Page.read(Path.of("../../docs/guide/scenario.md"));
-    private static final int FAILING_SEED = 81;
+    private static final int FAILING_SEED = seedOf(MEMBERSHIP);
     private static final int TRIALS = 100;
 
     @Test
     void theSeedThatTheGuideNamesViolatesTheInvariantOfItsPicture() {
         RunResult result = Runner.run(Scenario.fromYaml(yaml(MEMBERSHIP)), FAILING_SEED);
 
+        assertThat(result.violations())
+                .as("name the first seed that fails now in %s", MEMBERSHIP.file())
+                .isNotEmpty();
         assertThat(String.join(" ", MEMBERSHIP.prose()))
-                .contains(
-                        "Seed " + FAILING_SEED + " ",
-                        "violation of " + result.violations().get(0).invariant());
+                .contains("violation of " + result.violations().get(0).invariant());
     }
 
     @Test
@@ -55,6 +58,12 @@ class DocumentedFailuresTest {
 
         assertThat(String.join("\n", LEASES.lines()).replace("\n  ↪", ""))
                 .contains(violation.substring(0, violation.indexOf("%:")) + "%: ...");
+    }
+
+    private static int seedOf(Page page) {
+        Matcher named = Pattern.compile("Seed (\\d+) ").matcher(String.join(" ", page.prose()));
+        assertThat(named.find()).as("%s names a seed", page.file()).isTrue();
+        return Integer.parseInt(named.group(1));
     }
 
     private static String yaml(Page page) {

@@ -1,13 +1,9 @@
 package dev.lockstep.manual;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
+import dev.lockstep.golden.Golden;
 import java.nio.file.Path;
 
-/** A checked-in file that is generated from the code. {@code -Dtables=rewrite} updates it. */
+/** A checked-in file that is generated from the code. {@code .ci/rewrite-golden} updates it. */
 public final class GeneratedFile {
 
     private GeneratedFile() {}
@@ -23,17 +19,6 @@ public final class GeneratedFile {
 
     /** Asserts that a file, whose path is relative to the checkout, has the given text. */
     public static void assertIsCurrent(String path, String text) {
-        Path file = Path.of("../..", path);
-        try {
-            if ("rewrite".equals(System.getProperty("tables"))) {
-                Files.createDirectories(file.getParent());
-                Files.writeString(file, text);
-            }
-            assertThat(Files.readAllLines(file))
-                    .withFailMessage("%s is out of date: run this test with -Dtables=rewrite", path)
-                    .isEqualTo(text.lines().toList());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Golden.verifyFile(Path.of("../..", path), text);
     }
 }

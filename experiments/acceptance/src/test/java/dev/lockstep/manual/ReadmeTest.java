@@ -2,6 +2,7 @@ package dev.lockstep.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.golden.Golden;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +24,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ReadmeTest {
 
     private static final Page README = Page.read(Path.of("../../README.md"));
-    private static final boolean REWRITES = "rewrite".equals(System.getProperty("figures"));
 
     @SuppressWarnings("NullAway.Init") // runCommands sets it
     private static ManualRun run;
@@ -66,13 +66,13 @@ class ReadmeTest {
         assertThat(run.exitCode(command)).as(run.transcript(command)).isZero();
 
         Path saved = run.directory().resolve(name);
-        if (REWRITES) {
+        if (Golden.isRewriting()) {
             Files.copy(saved, shown, StandardCopyOption.REPLACE_EXISTING);
         }
         assertThat(Files.readAllLines(shown))
                 .withFailMessage(
                         "%s is not what its command saves. Regenerate it, and check what the README says about it:%n"
-                                + "mvn test -pl experiments/acceptance -am -Dtest=ReadmeTest -Dfigures=rewrite",
+                                + ".ci/rewrite-golden ReadmeTest",
                         link)
                 .isEqualTo(Files.readAllLines(saved));
     }

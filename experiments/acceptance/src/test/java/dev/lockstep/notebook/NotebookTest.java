@@ -4,13 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import dev.lockstep.golden.Golden;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Executes the notebooks and checks that their stored outputs are current. {@code -Doutputs=rewrite} updates them. */
+/** Executes the notebooks and checks that their stored outputs are current. {@code .ci/rewrite-golden} updates them. */
 @Tag("slow")
 @Tag("full")
 class NotebookTest {
@@ -138,7 +139,7 @@ class NotebookTest {
     }
 
     private static List<Output> execute(String name) throws IOException {
-        return StoredOutputs.check(Notebook.DIRECTORY.resolve(name), "rewrite".equals(System.getProperty("outputs")));
+        return StoredOutputs.check(Notebook.DIRECTORY.resolve(name), Golden.isRewriting());
     }
 
     private static List<Output> run(String... cells) {

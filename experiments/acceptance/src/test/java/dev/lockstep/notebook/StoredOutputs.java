@@ -44,7 +44,9 @@ final class StoredOutputs {
                     store(cell, number, current);
                 }
                 assertThat(Output.content(current))
-                        .as("code cell %d of %s is stale; update it with -Doutputs=rewrite", number, file.getFileName())
+                        .as(
+                                "code cell %d of %s is stale; update it with .ci/rewrite-golden NotebookTest",
+                                number, file.getFileName())
                         .isEqualTo(Output.content(stored(cell)));
             }
         }

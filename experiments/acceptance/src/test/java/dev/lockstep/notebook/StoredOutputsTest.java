@@ -33,7 +33,7 @@ class StoredOutputsTest {
         Path file = notebook("System.out.println(6 * 7);", Output.printed("41\n"));
 
         assertThatThrownBy(() -> StoredOutputs.check(file, false))
-                .hasMessageContainingAll("code cell 1 of a.ipynb is stale", "-Doutputs=rewrite", "41", "42");
+                .hasMessageContainingAll("code cell 1 of a.ipynb is stale", ".ci/rewrite-golden", "41", "42");
 
         StoredOutputs.check(file, true);
         assertThat(Output.content(StoredOutputs.check(file, false))).isEqualTo("42\n");

@@ -11,6 +11,7 @@ import dev.lockstep.replication.Command;
 import dev.lockstep.replication.GroupAction;
 import dev.lockstep.replication.LogApplier;
 import dev.lockstep.replication.ReplicationProtocol;
+import dev.lockstep.scenario.FastCluster;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.story.Recording;
@@ -72,11 +73,10 @@ public final class ForgetfulLog extends ReplicationProtocol<ForgetfulLog.Options
 
     /** Returns a scenario in which node 1 applies two commands at slot 0, the second one at the given time. */
     public static Scenario scenario(Ballast ballast, int seconds) {
-        return Scenario.fromYaml("""
+        return FastCluster.scenario("""
             protocol: forgetful
             nodes: 3
             clients: 1
-            network: {latency: 250us}
             options: {ballast: %s}
             workload:
               script:

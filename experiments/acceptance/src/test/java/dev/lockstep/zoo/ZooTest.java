@@ -78,7 +78,6 @@ class ZooTest {
         "seeds, raft, next-index-stays, members-catch-up",
         "seeds, raft, executes-again, exactly-once",
         "swarm, raft, leads-without-a-quorum, leader-has-followers",
-        "swarm, raft, responds-to-every-acknowledgment, no-storm",
         "swarm, pbft, timeout-does-not-double, patience-doubles",
         "swarm, pbft, reads-at-any-time, reads-are-up-to-date",
         "swarm, pbft, speaks-before-its-disk, remembers-promises",
@@ -98,6 +97,18 @@ class ZooTest {
     })
     void aMutantIsFoundByTheCheckThatIsThereForIt(String strategy, String protocol, String name, String check)
             throws Exception {
+        assertFoundBy(check, strategy, protocol, name);
+    }
+
+    /** The runs before the one with a storm take minutes. {@code StormCheckTest} covers the check. */
+    @Tag("slow")
+    @Tag("full")
+    @Test
+    void aStormIsFoundByItsCheck() throws Exception {
+        assertFoundBy("no-storm", "swarm", "raft", "responds-to-every-acknowledgment");
+    }
+
+    private static void assertFoundBy(String check, String strategy, String protocol, String name) throws Exception {
         Species species = species(protocol);
         Mutant mutant = species.mutants().stream()
                 .filter(some -> some.name().equals(name))

@@ -9,6 +9,7 @@ import dev.lockstep.metric.MetricValues;
 import dev.lockstep.network.LinkModel;
 import dev.lockstep.network.NetworkConfig;
 import dev.lockstep.node.RunRejectedException;
+import dev.lockstep.sampling.SampleSize;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -173,8 +174,9 @@ class LinkModelTest {
                 "options={victims: WRITES, from: 27s}; workload.openLoop={rate: 200, operations: {readShare: 0.96}}"
             })
     void aLooseBoundEarnsABrokenStoreNoPass(String defect) {
-        Scenario broken = with(
-                new Constant(1_000_000, Duration.ofHours(1), 0, 0), "protocol=neglectful; duration=30s; " + defect);
+        // the calm phase simulates a multiple of the bound
+        Duration bound = Duration.ofMinutes(SampleSize.either(2, 60));
+        Scenario broken = with(new Constant(1_000_000, bound, 0, 0), "protocol=neglectful; duration=30s; " + defect);
         Scenario correct =
                 ScenarioTree.of(broken).with(List.of("options.victims=NONE")).bind();
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.fault.FaultIntensity;
+import dev.lockstep.golden.Golden;
 import dev.lockstep.host.Observer;
 import dev.lockstep.workload.Arrivals;
 import dev.lockstep.workload.OpenLoop;
@@ -18,6 +19,8 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.ObjectNode;
 
 class RunnerTest {
+
+    private static final Golden GOLDEN = Golden.of(RunnerTest.class);
 
     private static final Scenario RAFT = Scenario.builder("raft")
             .name("runner-test")
@@ -176,7 +179,7 @@ class RunnerTest {
                 .clients(4)
                 .duration(Duration.ofSeconds(3))
                 .build();
-        assertThat(Runner.run(echo, 42).fingerprint()).isEqualTo("bf447b053e856cc6");
+        GOLDEN.verify("echo", Runner.run(echo, 42).fingerprint());
     }
 
     private static ObjectNode withoutTimes(RunResult result) {

@@ -11,6 +11,7 @@ import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.fault.NodeFault;
 import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.host.DiskFate;
+import dev.lockstep.sampling.SeedSearch;
 import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.RandomAdministration;
@@ -103,7 +104,11 @@ class CapsuleTest {
                 .faults(DOOMED.faults().without(0))
                 .randomAdministration(RandomAdministration.defaults())
                 .build();
-        Run run = Runner.prepare(administered, 4);
+        long seed = SeedSearch.first(
+                "the run fails after its last action",
+                Long::valueOf,
+                candidate -> failsAfterItsLastAction(administered, candidate));
+        Run run = Runner.prepare(administered, seed);
         Capsule capsule = Capsule.of(run, run.execute(ProgressListener.NONE));
 
         Capsule read = Capsule.read(capsule.write(folder));
@@ -111,12 +116,21 @@ class CapsuleTest {
         assertThat(read.resolvedScenario().randomAdministration()).isNull();
         assertThat(read.resolvedScenario().administration())
                 .hasSize(8)
-                .isEqualTo(administered.withDrawnAdministration(4).administration());
+                .isEqualTo(administered.withDrawnAdministration(seed).administration());
         assertThat(read.anchors())
                 .as("of faults, and behind them of actions")
                 .extracting(Anchor::fault)
                 .contains(0, read.faults().size() + 7);
         assertThat(read.replay(ProgressListener.NONE).differences()).isEmpty();
+    }
+
+    private static boolean failsAfterItsLastAction(Scenario scenario, long seed) {
+        Duration last = scenario.withDrawnAdministration(seed)
+                .administration()
+                .getLast()
+                .at();
+        return Runner.run(scenario, seed).violations().stream()
+                .anyMatch(violation -> violation.timeNanos() > last.toNanos());
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lockstep.cli.CapturedOutput;
 import dev.lockstep.cli.Verbose;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.golden.Golden;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -19,6 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 class CompareCommandTest {
+
+    private static final Golden GOLDEN = Golden.of(CompareCommandTest.class);
 
     private static final String SLOWER = "network.topology.mesh.delay=40ms,options.breakAfter=0";
 
@@ -43,16 +46,9 @@ class CompareCommandTest {
         assertThat(output.err).isEmpty();
         assertThat(output.exitCode).isZero();
         assertThat(output.out)
-                .startsWith("echo-test: ")
-                .contains(
-                        "0.52 or 80 ms round trip (0.26 or 40 ms each way)",
-                        "seeds 1..4\nall checks held in all runs\n")
-                .containsPattern(SLOWER + " +80\\.02 \\(\\+16,417 %\\)")
-                .containsPattern("latencyP50Millis +network\\S+ +0\\.48\\d+ +79\\.53 ± ")
-                .contains("paired by seed, seeds 1..4\n")
-                .containsPattern(
-                        "p50 latency \\(ms\\) of " + SLOWER + " is [\\d,.]+ % higher than that of echo-test: 80\\.")
+                .containsPattern(SLOWER + " is [\\d,.]+ % higher")
                 .endsWith("all checks held in all runs\n");
+        GOLDEN.verify("a significant difference", CapturedOutput.stable(output.out, folder));
     }
 
     @Tag("ci")

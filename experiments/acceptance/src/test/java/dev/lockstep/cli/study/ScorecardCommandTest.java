@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.cli.CapturedOutput;
 import dev.lockstep.cli.Verbose;
+import dev.lockstep.golden.Golden;
 import dev.lockstep.scorecard.Contender;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -25,6 +26,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("ci")
 class ScorecardCommandTest {
 
+    private static final Golden GOLDEN = Golden.of(ScorecardCommandTest.class);
+
     private static final String SMALL = " --seeds 1..2 --sizes 2 --set nodes=3 --set clients=3"
             + " --set workload.openLoop.rate=20 --set costs.receiveMessage=1ms";
 
@@ -38,18 +41,15 @@ class ScorecardCommandTest {
         assertThat(output.out.lines().filter(line -> !line.startsWith("report")))
                 .hasSizeLessThanOrEqualTo(28)
                 .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(100))
-                .startsWith(
-                        "raft | gossip: 3 nodes, 0.52 ms round trip, 3 clients, 20 op/s, 50 % reads, seeds 1..2",
-                        "all checks held in all runs", "");
+                .contains("all checks held in all runs");
+        GOLDEN.verify("summary", CapturedOutput.stable(output.out, directory));
         assertThat(output.out)
                 .doesNotContain("of CPU per message", "±", "has the lowest", "note:")
                 .containsPattern("waits for the disk +yes +no")
                 .containsPattern("serves without a majority +no +yes")
                 .containsPattern("rejects forged values +no +no")
-                .containsPattern("loses acknowledged writes \\[2] +no +yes")
-                .containsPattern("recovery from a leader crash \\(s\\) \\[1] +1\\.\\d")
-                .contains("[1] at 20 op/s; all time out after 1s; no leader in gossip")
-                .contains("peak throughput, 2 nodes (op/s)")
+                .containsPattern("loses acknowledged writes \\[\\d] +no +yes")
+                .containsPattern("recovery from a leader crash \\(s\\) \\[\\d] +1\\.\\d")
                 .contains("not checked: linearizability of gossip; Byzantine runs of raft, gossip");
         String html = Files.readString(directory.resolve("scorecard.html"));
         assertThat(html.substring(html.indexOf("<main>"), html.indexOf("</main>")))

@@ -6,7 +6,9 @@ import dev.lockstep.cli.CapturedOutput;
 import dev.lockstep.cli.Verbose;
 import dev.lockstep.cli.shared.ExitCode;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.golden.Golden;
 import dev.lockstep.runlog.RunValues;
+import dev.lockstep.scenario.FastCluster;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -27,7 +29,9 @@ import tools.jackson.databind.JsonNode;
 @Tag("ci")
 class TuneCommandTest {
 
-    private static final String NARROW = """
+    private static final Golden GOLDEN = Golden.of(TuneCommandTest.class);
+
+    private static final String NARROW = FastCluster.yaml("""
         name: narrow
         protocol: raft
         nodes: 3
@@ -36,7 +40,7 @@ class TuneCommandTest {
         network: {topology: {mesh: {delay: 20ms}}}
         workload: {closedLoop: {outstanding: 10, start: 3s, operations: {readShare: 0}}}
         duration: 5s
-        """;
+        """);
 
     private static final String BATCH = "--over=options.replication.maxBatchEntries=1..64";
     private static final String WINDOW = "--over=options.replication.pipelineEntries=1..64";
@@ -64,9 +68,9 @@ class TuneCommandTest {
             "--history=" + folder.resolve("history.duckdb")
         };
         assertThat(execute(words).out).doesNotContain("known ");
-        assertThat(execute(words).out)
-                .containsPattern("known +options.replication.maxBatchEntries=64: \\S+ in 4 runs from the run database")
-                .containsPattern(" 1  known original -> .* kept.*\\n +options.replication.maxBatchEntries=64 ");
+        String second = execute(words).out;
+        assertThat(second).contains("in 4 runs from the run database", "known original");
+        GOLDEN.verify("second search", CapturedOutput.stable(second, folder));
         String[] others = words.clone();
         others[4] = "--over=options.replication.pipelineEntries=1,64";
         assertThat(execute(others).out).as("only fields that may change are").doesNotContain("known ");
@@ -114,17 +118,8 @@ class TuneCommandTest {
                 report.toString());
         assertThat(output.err).isEmpty();
         assertThat(output.exitCode).isZero();
-        assertThat(output.out)
-                .startsWith("narrow: raft, 3 nodes, ")
-                .contains("seeds 1..5; maximize throughput\n")
-                .containsPattern(
-                        "1  options.replication.(maxBatchEntries)? +[\\d,.]+( ± [\\d.]+)? +[\\d,.]+( ± [\\d.]+)? +kept.*\\n +(maxBatchEntries )?1 -> 16 ")
-                .containsPattern("reverted: (no improvement|gain too small|p )")
-                .containsPattern("the search ended after \\d+ steps: no parameter change improves the result")
-                .contains("setting      --set options.replication.maxBatchEntries=")
-                .contains("options:\n  replication:\n    maxBatchEntries: ")
-                .containsPattern("\\n best +6\\.\\.10 +[\\d,.]+( ± [\\d.]+)? +[\\d,.]+( ± [\\d.]+)? *\\n")
-                .contains("these seeds are held out");
+        assertThat(output.out).contains("kept", "reverted", "--set options.replication.maxBatchEntries=", "held out");
+        GOLDEN.verify("coordinate search", CapturedOutput.stable(output.out, folder));
         assertThat(Files.readString(report))
                 .startsWith("# Tuning of narrow\n")
                 .contains("| unchanged scenario |", "tune " + file + " --history none --maximize throughput --over=");
@@ -214,8 +209,8 @@ class TuneCommandTest {
                 "1..2");
         assertThat(output.exitCode).isZero();
         assertThat(output.out)
-                .containsPattern("maxBatchEntries 1 .* kept.*\\n +-> 16 ")
-                .containsPattern("limited by .*: crossed at the next higher rate");
+                .contains("--set options.replication.maxBatchEntries=16", "crossed at the next higher rate");
+        GOLDEN.verify("saturation", CapturedOutput.stable(output.out, folder));
     }
 
     @Test

@@ -32,11 +32,15 @@ class DebuggerTest {
 
     @Test
     void theStateIsThatOfTheEventWhateverWasSeenBefore() {
-        debugger.toEvent(34);
+        debugger.toEvent(30);
+        while (debugger.state().underWay().isEmpty()) {
+            assertThat(debugger.step()).as("the run has a message in flight").isTrue();
+        }
+        long event = debugger.event();
         String before = states(debugger);
-        debugger.toEvent(70);
+        debugger.toEvent(event + 36);
         assertThat(states(debugger)).isNotEqualTo(before);
-        debugger.toEvent(34);
+        debugger.toEvent(event);
         assertThat(states(debugger)).isEqualTo(before);
         assertThat(debugger.state().underWay()).isNotEmpty();
         assertThat(debugger.state().nodes().get(0).roles()).containsExactly("primary");

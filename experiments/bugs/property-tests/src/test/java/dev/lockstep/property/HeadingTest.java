@@ -2,6 +2,7 @@ package dev.lockstep.property;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.sampling.FullSample;
 import dev.lockstep.scenario.Scenario;
 import java.nio.file.Path;
 import net.jqwik.api.ForAll;
@@ -35,7 +36,8 @@ class HeadingTest {
 
     @Domain(LockstepDomain.class)
     static final class Correct {
-        @Property(tries = 500, seed = "1")
+        @Property(tries = 100, seed = "1")
+        @FullSample(tries = 500)
         void isSafe(@ForAll @Simulated(protocol = "gossip") Scenario scenario, @ForAll long seed) {
             Simulations.check(scenario, seed);
         }

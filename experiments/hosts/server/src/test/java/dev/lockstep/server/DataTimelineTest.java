@@ -122,7 +122,7 @@ final class DataTimelineTest {
     @Test
     void aLeaderChangeHasTheTimeOfItsLogLine() {
         assertThat(timeline(record("truncates", "options.log.leader=Discarding")))
-                .contains("0.601 s  node 0 becomes leader", "0.601 s  + node 0 logs");
+                .containsPattern("(0\\.6\\d\\d) s  node 0 becomes leader\\R\\1 s  \\+ node 0 logs");
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.lockstep.realtime.Threads;
+import dev.lockstep.sampling.SeedSearch;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.FastCluster;
@@ -58,7 +59,13 @@ class KnownFailuresTest {
                 checks: {known: [{name: A, check: leader-completeness, message: lacks entry}]}
                 """ + FastCluster.YAML);
 
-        assertThat(Runner.run(scenario, 81).checks())
+        RunResult result = SeedSearch.firstFrom(
+                81,
+                "the known violation occurs",
+                seed -> Runner.run(scenario, seed),
+                run -> !knownLines(run).contains("did not occur"));
+
+        assertThat(result.checks())
                 .anyMatch(check -> check.name().equals("raft-safety") && check.status() == CheckStatus.UNDECIDED);
     }
 

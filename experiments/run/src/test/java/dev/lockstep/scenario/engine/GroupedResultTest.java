@@ -3,6 +3,7 @@ package dev.lockstep.scenario.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.golden.Golden;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.RunResult;
@@ -15,12 +16,14 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Groups track and check their own operations, and still have the result of observers that see all events in order. */
 class GroupedResultTest {
+
+    private static final Golden GOLDEN = Golden.of(GroupedResultTest.class);
 
     /** Client 15 crashes, client 16 is isolated, and group 1 loses its quorum. */
     private static final String FAULTY = """
@@ -56,13 +59,15 @@ class GroupedResultTest {
     /** The hashes change with the fingerprint. */
     @Tag("ci")
     @ParameterizedTest
-    @CsvSource({"raft, -159629612", "pbft, 950341938"})
-    void theMetricsHaveTheirRecordedValues(String protocol, int hash) {
+    @ValueSource(strings = {"raft", "pbft"})
+    void theMetricsHaveTheirRecordedValues(String protocol) {
         JsonNode result =
                 sameOnAnyThreads(FAULTY + "duration: 5s\nprotocol: " + protocol, run -> ProgressListener.NONE);
 
         assertThat(result.at("/measures/outages").asLong(0)).isPositive();
-        assertThat(OF_OPERATIONS.stream().map(result::at).toList().hashCode()).isEqualTo(hash);
+        GOLDEN.verify(
+                protocol,
+                Integer.toString(OF_OPERATIONS.stream().map(result::at).toList().hashCode()));
     }
 
     @Test

@@ -1,7 +1,6 @@
 package dev.lockstep.scenario.engine;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
+import dev.lockstep.golden.Golden;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import org.junit.jupiter.api.Tag;
@@ -12,18 +11,20 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("ci")
 final class StalledStreamsTest {
 
+    private static final Golden GOLDEN = Golden.of(StalledStreamsTest.class);
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             value = {
-                "raft | loss: 0.2, congestionControl: NONE | f5cdbe899075eade",
-                "pbft | loss: 0.2, congestionControl: NONE | 176dd8ea5426258c",
-                "raft | bandwidth: 50kbps, congestionControl: NONE | c83c7d97ee2237e9",
-                "raft | retransmission: {attempts: 3}, congestionControl: NONE | 648a74981485c8e3",
-                "raft | loss: 0.02 | 6684fb8e72b4b4e3",
-                "raft | loss: 0 | e54196daef5e751d"
+                "raft | loss: 0.2, congestionControl: NONE",
+                "pbft | loss: 0.2, congestionControl: NONE",
+                "raft | bandwidth: 50kbps, congestionControl: NONE",
+                "raft | retransmission: {attempts: 3}, congestionControl: NONE",
+                "raft | loss: 0.02",
+                "raft | loss: 0"
             })
-    void theCompactFormOfACutStreamDoesNotChangeARun(String protocol, String network, String fingerprint) {
+    void theCompactFormOfACutStreamDoesNotChangeARun(String protocol, String network) {
         Scenario scenario = Scenario.fromYaml("""
                 protocol: %s
                 nodes: 10
@@ -35,6 +36,6 @@ final class StalledStreamsTest {
                   - crash: {node: 1, at: 4s, restartAfter: 1s}
                 """.formatted(protocol, network));
 
-        assertThat(Runner.run(scenario, 1).fingerprint()).isEqualTo(fingerprint);
+        GOLDEN.verify(protocol + ", " + network, Runner.run(scenario, 1).fingerprint());
     }
 }

@@ -11,6 +11,7 @@ import dev.lockstep.page.Form;
 import dev.lockstep.page.Point;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.results.Frame;
+import dev.lockstep.sampling.SampleSize;
 import dev.lockstep.sweep.Measured;
 import dev.lockstep.views.chart.DataCharts;
 import java.io.IOException;
@@ -92,7 +93,7 @@ class FrameFilesTest {
 
     @Test
     void allFormatsAndTheChartHaveTheSameValuesAndMarks(@TempDir Path directory) throws IOException {
-        for (int seed = 1; seed <= 30; seed++) {
+        for (long seed : SampleSize.seeds(30)) {
             Frame runs = generated(new Random(seed));
             List<List<Frame.Row>> cells =
                     List.copyOf(runs.groupsWithout(List.of("seed")).values());

@@ -2,12 +2,14 @@ package dev.lockstep.explore.hunt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.sampling.SeedSearch;
+import dev.lockstep.scenario.FastCluster;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.shrink.FailureShape;
 import dev.lockstep.store.Capsule;
-import java.util.stream.LongStream;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -27,12 +29,14 @@ class ConsequencesTest {
                   - isolate: {node: leader, at: 3s, lasts: 3s, every: 5s, times: 3}
                   - dropMessages: {type: AppendEntries, to: 2, at: 3s, lasts: 15s}
                 duration: 40s
-                """);
-        Capsule failure = LongStream.rangeClosed(1, 200)
-                .boxed()
-                .flatMap(seed -> Runner.prepare(scenario, seed).findViolation(ProgressListener.NONE).stream()
-                        .map(first -> Capsule.of(Runner.prepare(scenario, seed), first)))
-                .findFirst()
+                """ + FastCluster.YAML);
+        Capsule failure = SeedSearch.firstFrom(
+                        81,
+                        "a violation",
+                        seed -> Runner.prepare(scenario, seed)
+                                .findViolation(ProgressListener.NONE)
+                                .map(first -> Capsule.of(Runner.prepare(scenario, seed), first)),
+                        Optional::isPresent)
                 .orElseThrow();
 
         assertThat(Consequences.of(failure, ProgressListener.NONE))

@@ -6,6 +6,8 @@ import dev.lockstep.cli.CapturedOutput;
 import dev.lockstep.cli.Lockstep;
 import dev.lockstep.cli.Verbose;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.golden.Golden;
+import dev.lockstep.scenario.FastCluster;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -22,21 +24,24 @@ import tools.jackson.databind.JsonNode;
 
 class BenchCommandTest {
 
-    private static final String SUITE = """
+    private static final Golden GOLDEN = Golden.of(BenchCommandTest.class);
+
+    private static final String SUITE =
+            """
             cases:
               - name: quick-echo
                 category: latency
-                scenario: {protocol: echo, nodes: 3, clients: 2, duration: 3s}
+                scenario: %1$s
                 target: [latency.p99<1us]
                 acceptable: [latency.p99<1s]
                 critical: [latency.p99<2s]
               - name: impossible
                 category: stress
-                scenario: {protocol: echo, nodes: 3, clients: 2, duration: 3s}
+                scenario: %1$s
                 target: [latency.p99<1us]
                 acceptable: [latency.p99<2us]
                 critical: [latency.p99<3us]
-            """;
+            """.formatted(FastCluster.yaml("{protocol: echo, nodes: 3, clients: 2, duration: 3s}"));
 
     @TempDir
     private Path folder;
@@ -53,13 +58,8 @@ class BenchCommandTest {
         Output output = execute("bench", "--suite", suite, "--seeds", "1..2");
         assertThat(output.err).isEmpty();
         assertThat(output.exitCode).isEqualTo(1);
-        assertThat(output.out)
-                .containsPattern("^2 cases: echo, 3 nodes, .*seeds 1..2\n1 of 2 cases MISSED")
-                .containsSubsequence("impossible", "quick-echo")
-                .containsPattern(" quick-echo +acceptable +latency.p99 +1\\.1\\d* ms +under 1 us +1 s +2 s ")
-                .containsPattern(" impossible +MISSED +latency.p99 +1\\.1\\d* ms +under 1 us +2 us +3 us ")
-                .contains("grades       0 target, 1 acceptable, 0 critical, 1 MISSED")
-                .contains("4 of 4 runs");
+        assertThat(output.out).containsSubsequence("impossible", "MISSED", "quick-echo", "acceptable");
+        GOLDEN.verify("two cases", CapturedOutput.stable(output.out, folder));
         assertThat(execute("bench", "--suite", suite, "--case", "quick-echo").exitCode)
                 .isZero();
     }
@@ -213,13 +213,8 @@ class BenchCommandTest {
     void figuresGoIntoACsvFileWithTheirBounds() throws IOException {
         Path csv = folder.resolve("figures.csv");
         execute("bench", "--suite", suite, "--quick", "--csv", csv.toString());
-        assertThat(Files.readAllLines(csv))
-                .hasSize(3)
-                .startsWith("case,category,protocol,grade,measure,value,relation,target,acceptable,critical")
-                .anySatisfy(
-                        row -> assertThat(row)
-                                .matches(
-                                        "quick-echo,latency,echo,acceptable,latency.p99,1\\.1\\d+,at most,0\\.001,1000\\.0,2000\\.0"));
+        assertThat(Files.readAllLines(csv)).hasSize(3);
+        GOLDEN.verify("CSV file", Files.readString(csv));
         assertMistake("must be in a writable directory", "bench", "--suite", suite, "--csv", suite + "/figures.csv");
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lockstep.cli.CapturedOutput;
 import dev.lockstep.cli.Verbose;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.golden.Golden;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -22,6 +23,8 @@ import tools.jackson.databind.JsonNode;
 
 class SweepCommandTest {
 
+    private static final Golden GOLDEN = Golden.of(SweepCommandTest.class);
+
     @TempDir
     private Path folder;
 
@@ -30,25 +33,8 @@ class SweepCommandTest {
         Output output = sweep("--set", "nodes=3,5", "--set", "clients=2", "--seeds", "1..3");
         assertThat(output.exitCode).isZero();
         assertThat(output.err).isEmpty();
-        assertThat(output.out)
-                .matches(
-                        "(?s)echo-test: echo, 3 or 5 nodes, 0.52 ms round trip, 1,000 op/s[^\n]*, seeds 1..3; clients=2\n.*");
-        assertThat(output.out.lines().map(line -> line.strip().split("  +")).filter(row -> row.length == 5))
-                .satisfiesExactly(
-                        headers -> assertThat(headers)
-                                .containsExactly(
-                                        "nodes",
-                                        "throughput (op/s)",
-                                        "p50 latency (ms)",
-                                        "p99 latency (ms)",
-                                        "availability (fraction)"),
-                        row -> assertThat(row).startsWith("3", "970 ± 120"),
-                        row -> assertThat(row).startsWith("5", "970 ± 120"));
-        assertThat(output.out)
-                .containsPattern(" 970 ± 120 ")
-                .contains("95 % confidence interval")
-                .contains("sweep        6 of 6 runs in ")
-                .endsWith("all checks held in all runs\n");
+        assertThat(output.out).contains("6 of 6 runs").endsWith("all checks held in all runs\n");
+        GOLDEN.verify("two cells", CapturedOutput.stable(output.out, folder));
     }
 
     @Test

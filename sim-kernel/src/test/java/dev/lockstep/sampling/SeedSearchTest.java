@@ -1,0 +1,25 @@
+package dev.lockstep.sampling;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.api.Test;
+
+class SeedSearchTest {
+
+    @Test
+    void theFirstResultThatMeetsThePremiseIsReturned() {
+        long first = SeedSearch.first("a multiple of 7", seed -> seed, seed -> seed % 7 == 0);
+        long later = SeedSearch.firstFrom(80, "a multiple of 7", seed -> seed, seed -> seed % 7 == 0);
+
+        assertThat(first).isEqualTo(7);
+        assertThat(later).isEqualTo(84);
+    }
+
+    @Test
+    void aPremiseThatNoSeedMeetsFailsTheTest() {
+        assertThatThrownBy(() -> SeedSearch.first("a negative seed", seed -> seed, seed -> seed < 0))
+                .isInstanceOf(AssertionError.class)
+                .hasMessageEndingWith("meets the premise: a negative seed");
+    }
+}
