@@ -55,7 +55,7 @@
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
 
     <!-- The profile ci adds the tests tagged "ci"; the profile proofs runs those tagged "slow" or "validation".
-         .ci/run runs those tagged "full" only in the full tier. -->
+         .ci/run runs those tagged "full" in the full tier, and some in the release tier. -->
     <excludedGroups>ci,slow,full,validation</excludedGroups>
 
     <!-- Regular tests spend most of their time in cold code, so they run without the optimizing compiler. -->
@@ -76,8 +76,10 @@
     <test.onlyProgram>false</test.onlyProgram>
     <skipTests>${test.onlyProgram}</skipTests>
 
-    <!-- The profile ci makes these three stricter. -->
+    <!-- The full tier has 1000, which selects the full samples. -->
     <test.tries>200</test.tries>
+
+    <!-- The profile ci enables these checks. -->
     <api-check.phase>none</api-check.phase>
     <format-check.phase>none</format-check.phase>
 
@@ -761,13 +763,12 @@
         <module>experiments/acceptance/peers</module>
       </modules>
     </profile>
-    <!-- Adds the static checks, the tests tagged "ci", and twice the tries and seeds. .ci/run repeats the settings of the tests. -->
+    <!-- Adds the static checks and the tests tagged "ci". -->
     <profile>
       <id>ci</id>
       <properties>
         <packaging.goals>verify|package|install|deploy</packaging.goals>
         <excludedGroups>slow,full,validation</excludedGroups>
-        <test.tries>400</test.tries>
         <api-check.phase>process-classes</api-check.phase>
         <format-check.phase>verify</format-check.phase>
       </properties>

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import dev.lockstep.canary.MirrorCells.Environment;
-import dev.lockstep.sampling.SeedSearch;
+import dev.lockstep.sampling.PremiseSearch;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Verdicts;
@@ -51,8 +51,7 @@ class NoFalseAlarmTest {
 
         assertThat(afterTheBacklog.failed()).as(afterTheBacklog.text()).isFalse();
         // only a server that has served a read prolongs the phase
-        SeedSearch.firstFrom(
-                3,
+        PremiseSearch.first(
                 "each server serves a read in time",
                 seed -> withoutAlarm(server, seed),
                 text -> text.matches("(?s).*final-reads +passed.*"));

@@ -30,7 +30,9 @@ class AwaitedClusterTest {
             """;
 
     private static Scenario scenario(String... changes) {
-        return ScenarioTree.parse(SLOW_ELECTION).with(List.of(changes)).bind();
+        return ScenarioTree.parse(FastCluster.yaml(SLOW_ELECTION))
+                .with(List.of(changes))
+                .bind();
     }
 
     private static RunResult run(String... changes) {

@@ -21,7 +21,10 @@ class ClientStartupTest {
 
     private static RunResult run(String changes) {
         return Runner.run(
-                ScenarioTree.parse(WAN).with(List.of(changes.split(";"))).bind(), 2);
+                ScenarioTree.parse(WAN + FastCluster.MACHINES)
+                        .with(List.of(changes.split(";")))
+                        .bind(),
+                2);
     }
 
     private static double metric(RunResult result, String name) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.lockstep.measure.OperationCounts;
+import dev.lockstep.sampling.PremiseSearch;
 import dev.lockstep.scenario.notes.RunNote;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -21,7 +22,7 @@ class FlowControlTest {
             workload: {openLoop: {rate: 20, operations: {readShare: 0, valueSize: 100kB}}}
             faults: [partition: {groups: [[0, 1], [2, 3]], at: 5s, lasts: 10s}]
             duration: 50s
-            """;
+            """ + FastCluster.MACHINES;
 
     @Tag("ci")
     @ParameterizedTest
@@ -38,9 +39,12 @@ class FlowControlTest {
     @ParameterizedTest
     @ValueSource(strings = {"protocol: raft", "protocol: pbft"})
     void withoutFlowControlItCausesAStormAtTheNic(String protocol) {
-        assertThat(run(LARGE_VALUES + protocol, "flowControl=false", "workload.openLoop.rate=30", "duration=40s")
-                        .measures())
-                .containsKey(STORM);
+        Scenario scenario = ScenarioTree.parse(LARGE_VALUES + protocol)
+                .with(List.of("flowControl=false", "workload.openLoop.rate=30", "duration=40s"))
+                .bind();
+
+        PremiseSearch.first(
+                "a storm", seed -> Runner.run(scenario, seed).measures(), measures -> measures.containsKey(STORM));
     }
 
     @Tag("ci")

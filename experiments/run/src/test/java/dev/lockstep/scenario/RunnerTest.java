@@ -8,6 +8,7 @@ import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.fault.FaultIntensity;
 import dev.lockstep.golden.Golden;
 import dev.lockstep.host.Observer;
+import dev.lockstep.sampling.PremiseSearch;
 import dev.lockstep.workload.Arrivals;
 import dev.lockstep.workload.OpenLoop;
 import dev.lockstep.workload.OperationMix;
@@ -85,7 +86,10 @@ class RunnerTest {
                 .clients(4)
                 .duration(Duration.ofSeconds(11))
                 .build();
-        RunResult result = Runner.run(echo, 1);
+        RunResult result = PremiseSearch.first(
+                "a request is in flight at the end",
+                seed -> Runner.run(echo, seed),
+                run -> run.operations().pending() > 0);
         assertPassed(result);
         assertThat(result.stopped()).isEqualTo("TIME_LIMIT");
         assertThat(result.virtualSeconds()).isEqualTo(11);
@@ -107,7 +111,7 @@ class RunnerTest {
     @Test
     void aRunTellsHowBusyNodesWereAndWhatClientsFeltOfAFault() {
         Scenario echo =
-                Scenario.fromYaml("{protocol: echo, nodes: 2, clients: 4, duration: 20s, faults: [{crash: {node: 0,"
+                FastCluster.scenario("{protocol: echo, nodes: 2, clients: 4, duration: 20s, faults: [{crash: {node: 0,"
                         + " at: 5s, restartAfter: 3s}}, {crash: {node: 1, at: 5s, restartAfter: 3s}}]}");
         RunResult result = Runner.run(echo, 1);
         assertThat(result.nodes()).hasSize(2).allSatisfy(node -> {

@@ -11,7 +11,7 @@ import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.fault.NodeFault;
 import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.host.DiskFate;
-import dev.lockstep.sampling.SeedSearch;
+import dev.lockstep.sampling.PremiseSearch;
 import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.RandomAdministration;
@@ -104,7 +104,7 @@ class CapsuleTest {
                 .faults(DOOMED.faults().without(0))
                 .randomAdministration(RandomAdministration.defaults())
                 .build();
-        long seed = SeedSearch.first(
+        long seed = PremiseSearch.first(
                 "the run fails after its last action",
                 Long::valueOf,
                 candidate -> failsAfterItsLastAction(administered, candidate));

@@ -2,8 +2,11 @@ package dev.lockstep.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.golden.Golden;
+import dev.lockstep.sampling.PremiseSearch;
 import dev.lockstep.scenario.FastCluster;
 import dev.lockstep.scenario.ProgressListener;
+import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -23,44 +26,46 @@ class VoterChangesTest {
             duration: 14s
             """ + FastCluster.YAML;
 
+    private static final Golden GOLDEN = Golden.of(VoterChangesTest.class);
+
     @Test
     void aTraceNamesTheChangeOfEachLeader() {
-        assertThat(changes(TWO_LEADERS.formatted(4), 67))
-                .containsExactly(
-                        "node 3 removes node 0 from the voters and uses configuration {1, 2, 3}, learners {0}",
-                        "node 0 removes node 2 from the voters and uses configuration {0, 1, 3}");
+        assertOneChangeOfEachLeader("4 nodes", story(4, 67, 1_000));
     }
 
     @Tag("ci")
     @Test
     void changesBeforeTheLeadersDivergedAreOmitted() {
-        assertThat(changes(TWO_LEADERS.formatted(6), 230))
-                .containsExactly(
-                        "node 0 removes node 0 from the voters and uses configuration {2, 3, 4, 5}",
-                        "node 5 adds node 1 to the voters and uses configuration {1, 2, 3, 4, 5}");
+        assertOneChangeOfEachLeader("6 nodes", story(6, 230, 1_000));
     }
 
     @Test
     void aTraceOfRaftOmitsTheRoundsOfMessagesThatBftProtocolsGet() {
-        Story story = Recording.of(
-                        Scenario.fromYaml(TWO_LEADERS.formatted(4)),
-                        67,
-                        null,
-                        Recording.USUAL_EVENTS,
-                        ProgressListener.NONE)
-                .story(Story.USUAL_SENTENCES);
-
-        assertThat(story.text()).doesNotContain("commits after handling", "sends AppendEntries[");
+        assertThat(story(4, 67, Recording.USUAL_EVENTS).text())
+                .doesNotContain("commits after handling", "sends AppendEntries[");
     }
 
-    private static List<String> changes(String yaml, long seed) {
-        return Recording.of(Scenario.fromYaml(yaml), seed, null, 1_000, ProgressListener.NONE)
-                .story(Story.USUAL_SENTENCES)
-                .sentences()
-                .stream()
+    private static Story story(int nodes, long likelySeed, int events) {
+        Scenario scenario = Scenario.fromYaml(TWO_LEADERS.formatted(nodes));
+        long seed = PremiseSearch.firstFrom(
+                likelySeed,
+                "the two leaders violate safety",
+                Long::valueOf,
+                candidate -> !Runner.run(scenario, candidate).violations().isEmpty());
+        return Recording.of(scenario, seed, null, events, ProgressListener.NONE).story(Story.USUAL_SENTENCES);
+    }
+
+    private static void assertOneChangeOfEachLeader(String name, Story story) {
+        List<String> changes = story.sentences().stream()
                 .map(Sentence::text)
                 .filter(text -> text.contains(" the voters "))
                 .map(text -> text.substring(0, text.indexOf(" from entry ")))
                 .toList();
+
+        assertThat(changes)
+                .hasSize(2)
+                .map(text -> text.replaceFirst("(node \\d+) .*", "$1"))
+                .doesNotHaveDuplicates();
+        GOLDEN.verify(name, String.join("\n", changes));
     }
 }

@@ -3,7 +3,10 @@ package dev.lockstep.property;
 import static dev.lockstep.scenario.Verdicts.assertPassedExcept;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.base.Suppliers;
 import dev.lockstep.fault.FaultPlan;
+import dev.lockstep.sampling.PremiseSearch;
+import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.RunResult;
@@ -18,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.ObjectNode;
@@ -25,8 +29,9 @@ import tools.jackson.databind.node.ObjectNode;
 /** Other timeouts stand for changed code: elections take place at other times, and other servers win them. */
 class AnchoredReplayTest {
 
-    /** With this seed, a request follows the late election, which {@code stored-stays} needs to count an entry as durable. */
-    private static final long SEED = 3;
+    /** {@code stored-stays} needs a request after the late election to count an entry as durable. */
+    private static final Supplier<Long> SEED = Suppliers.memoize(() -> PremiseSearch.first(
+            "the failure returns after a late election", Long::valueOf, AnchoredReplayTest::needsItsAnchor));
 
     @Tag("ci")
     @Test
@@ -80,19 +85,30 @@ class AnchoredReplayTest {
         assertThat(polls).hasValueBetween(1, 20);
     }
 
-    /** A server that loses what it has not synced, after a leader was elected. */
+    private static boolean needsItsAnchor(long seed) {
+        LastingReplay replay = LastingReplay.of(electingWithin(shrunk(seed), "4s", "5s"), ProgressListener.NONE);
+        return replay.outcome() == LastingReplay.Outcome.ANCHORS
+                && replay.replay().result().checks().stream()
+                        .noneMatch(check -> check.name().equals("progress") && check.status() == CheckStatus.UNDECIDED);
+    }
+
     private static Capsule shrunk() {
+        return shrunk(SEED.get());
+    }
+
+    /** A server that loses what it has not synced, after a leader was elected. */
+    private static Capsule shrunk(long seed) {
         Scenario scenario = Scenario.builder("raft-hasty")
                 .nodes(3)
                 .clients(1)
                 .faults(FaultPlan.fromYaml("- crash: {node: leader, at: 3s, restartAfter: 500ms, disk: LOSE_UNSYNCED}"))
                 .duration(Duration.ofSeconds(5))
                 .build();
-        Run run = Runner.prepare(scenario, SEED);
+        Run run = Runner.prepare(scenario, seed);
         RunResult result = run.execute(ProgressListener.NONE);
         Capsule found = Capsule.of(run, result);
         return new Shrinker(new ShrinkLimits(200, Long.MAX_VALUE, 1))
-                .shrink(found.resolvedScenario(), SEED, found.violation(), ShrinkListener.NONE)
+                .shrink(found.resolvedScenario(), seed, found.violation(), ShrinkListener.NONE)
                 .capsule();
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.lockstep.realtime.Threads;
-import dev.lockstep.sampling.SeedSearch;
+import dev.lockstep.sampling.PremiseSearch;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.FastCluster;
@@ -59,7 +59,7 @@ class KnownFailuresTest {
                 checks: {known: [{name: A, check: leader-completeness, message: lacks entry}]}
                 """ + FastCluster.YAML);
 
-        RunResult result = SeedSearch.firstFrom(
+        RunResult result = PremiseSearch.firstFrom(
                 81,
                 "the known violation occurs",
                 seed -> Runner.run(scenario, seed),

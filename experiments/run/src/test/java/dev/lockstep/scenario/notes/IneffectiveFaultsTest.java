@@ -2,6 +2,7 @@ package dev.lockstep.scenario.notes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Streams;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultIntensity;
@@ -133,9 +134,14 @@ class IneffectiveFaultsTest {
                         "{from: 1s, healAt: 5s, lasts: {exponential: {mean: 500ms}}"
                                 + (protocol.equals("pbft") ? ", byzantine: {faults: 3}}" : "}"));
         int removed = 0;
-        for (long seed = 1; seed <= 10; seed++) {
+        int compared = 0;
+        for (long seed = 1; compared < 10; seed++) {
             Run run = Runner.prepare(quiet.toBuilder().randomFaults(intensity).build(), seed);
             RunResult all = run.execute(ProgressListener.NONE);
+            if (hasWaitedForARole(run, all)) {
+                continue;
+            }
+            compared++;
             List<Fault> effective = IntStream.range(0, all.faults().size())
                     .filter(i -> all.faults().get(i).hadEffect())
                     .mapToObj(run.resolvedFaults().faults()::get)
@@ -149,6 +155,17 @@ class IneffectiveFaultsTest {
             removed += all.faults().size() - effective.size();
         }
         assertThat(removed).isGreaterThan(10);
+    }
+
+    /** The start of such a fault depends on the times of all others, even of those without effect. */
+    private static boolean hasWaitedForARole(Run run, RunResult result) {
+        return Streams.zip(
+                        run.resolvedFaults().faults().stream(),
+                        result.faults().stream(),
+                        (fault, window) -> window.hadEffect()
+                                && Math.round(window.fromSeconds() * 1e9)
+                                        != fault.at().toNanos())
+                .anyMatch(Boolean::booleanValue);
     }
 
     @Test

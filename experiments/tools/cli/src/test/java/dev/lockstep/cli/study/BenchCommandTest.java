@@ -66,7 +66,7 @@ class BenchCommandTest {
 
     @Test
     void aMeasuredMetricIsShownForEachCaseAndAbsentWhereItsProtocolLacksIt() throws IOException {
-        Files.writeString(Path.of(suite), SUITE.replaceFirst("echo, nodes", "raft, nodes"));
+        Files.writeString(Path.of(suite), SUITE.replaceFirst("\"echo\"", "\"raft\""));
 
         assertThat(execute("bench", "--suite", suite, "--seeds=1", "--measure=elections", "--summary").out)
                 .containsPattern("(?m)^ *quick-echo +\\d")

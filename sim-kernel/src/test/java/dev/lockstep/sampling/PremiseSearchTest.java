@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Test;
 
-class SeedSearchTest {
+class PremiseSearchTest {
 
     @Test
     void theFirstResultThatMeetsThePremiseIsReturned() {
-        long first = SeedSearch.first("a multiple of 7", seed -> seed, seed -> seed % 7 == 0);
-        long later = SeedSearch.firstFrom(80, "a multiple of 7", seed -> seed, seed -> seed % 7 == 0);
+        long first = PremiseSearch.first("a multiple of 7", seed -> seed, seed -> seed % 7 == 0);
+        long later = PremiseSearch.firstFrom(80, "a multiple of 7", seed -> seed, seed -> seed % 7 == 0);
 
         assertThat(first).isEqualTo(7);
         assertThat(later).isEqualTo(84);
@@ -18,7 +18,7 @@ class SeedSearchTest {
 
     @Test
     void aPremiseThatNoSeedMeetsFailsTheTest() {
-        assertThatThrownBy(() -> SeedSearch.first("a negative seed", seed -> seed, seed -> seed < 0))
+        assertThatThrownBy(() -> PremiseSearch.first("a negative seed", seed -> seed, seed -> seed < 0))
                 .isInstanceOf(AssertionError.class)
                 .hasMessageEndingWith("meets the premise: a negative seed");
     }
