@@ -108,6 +108,7 @@ class TransferClusterTest {
         transfersUnderFaults(RaftCluster.OPTIONS.withReads(new ReadOptions(ReadMode.LEASE)));
     }
 
+    @Tag("ci")
     @Test
     void aLeaderThatIsCutOffRightAfterItsWordAnswersNoReadFromItsLease() {
         RaftOptions options = RaftCluster.OPTIONS

@@ -104,6 +104,7 @@ class SharedMachineScenarioTest {
     }
 
     /** The first bound ends soon after the elections, when the disks have queued only a few writes. */
+    @Tag("ci")
     @Test
     void aQueueOfFewSlowWritesIsSaturation() {
         for (long seed = 1; seed <= 12; seed++) {

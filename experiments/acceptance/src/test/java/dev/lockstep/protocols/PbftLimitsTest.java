@@ -11,6 +11,7 @@ import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.scenario.Verdicts;
 import dev.lockstep.store.ScenarioIdentity;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -26,6 +27,7 @@ class PbftLimitsTest {
         duration: 10s
         """;
 
+    @Tag("ci")
     @Test
     void oneClientDoesNotLimitADistantCluster() {
         // the load starts at 1 s, and waits for TCP's slow start until 4 s
@@ -35,6 +37,7 @@ class PbftLimitsTest {
     }
 
     /** Most requests take longer than this timeout, so many a reply arrives just after its request was sent again. */
+    @Tag("ci")
     @Test
     void aShortRetryTimeoutDoesNotThrottleADistantCluster() {
         RunResult result = run(
@@ -48,6 +51,7 @@ class PbftLimitsTest {
         assertThat(meanRate(result, 11)).isGreaterThan(6_000);
     }
 
+    @Tag("ci")
     @Test
     void theLanesGrowToFillALargerWindow() {
         RunResult result = run(

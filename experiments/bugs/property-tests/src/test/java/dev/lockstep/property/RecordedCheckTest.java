@@ -29,6 +29,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -120,6 +121,7 @@ class RecordedCheckTest {
         return Files.writeString(file, tree.toString());
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource({
         "COMPUTED_NAME, 1, 1",

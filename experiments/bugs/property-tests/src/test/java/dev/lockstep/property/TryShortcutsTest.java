@@ -49,6 +49,7 @@ import net.jqwik.api.lifecycle.TryExecutor;
 import net.jqwik.api.lifecycle.TryLifecycleContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -134,6 +135,7 @@ class TryShortcutsTest {
                 .isEqualTo(direct.printed());
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @EnumSource
     void aChangedScenarioGetsDeadlinesOfItsOwn(Way way) {
@@ -162,6 +164,7 @@ class TryShortcutsTest {
                 .hasMessageContaining("recovery");
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @EnumSource
     void aChangedScenarioThatStallsFails(Way way) {

@@ -34,6 +34,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -103,6 +104,7 @@ class FaultTypeTest {
     }
 
     /** Fingerprints would not show it: merely scheduling a fault changes them. */
+    @Tag("ci")
     @ParameterizedTest
     @EnumSource(value = FaultType.class, mode = EnumSource.Mode.EXCLUDE, names = "SLOW_THREADS") // see SlowThreadsTest
     void itChangesTrafficOrLatency(FaultType type) {

@@ -25,6 +25,7 @@ import dev.lockstep.scenario.ScenarioTree;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -229,6 +230,7 @@ class CalmPhaseTest {
                 .isEqualTo(FAILED);
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(strings = {"protocol=raft", "protocol=pbft; nodes=4", "protocol=gossip"})
     void aCorrectStorePassesOnBothSidesOfASlightSlowdown(String protocol) {
@@ -242,6 +244,7 @@ class CalmPhaseTest {
         }
     }
 
+    @Tag("ci")
     @Test
     void aPhaseThatDoesNotEndIsCutAndUndecided() {
         CheckResult check = progress("options={victims: ALL, from: 7s, until: 100h}; checks.watchdog=5h");
@@ -278,6 +281,7 @@ class CalmPhaseTest {
                 .matches(check -> check.reason().contains("queues of the nodes did not shrink"));
     }
 
+    @Tag("ci")
     @Test
     void aBacklogOfHoursDrainsOnFasterMachines() {
         Run run = Runner.prepare(scenario("costs.receiveMessage=500ms; workload.openLoop.rate=4000"), 3);
@@ -309,6 +313,7 @@ class CalmPhaseTest {
                 });
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource({"NONE, PASSED", "THROWS, FAILED"})
     void realThreadsHaveThePhaseToo(String quirk, CheckStatus status) {

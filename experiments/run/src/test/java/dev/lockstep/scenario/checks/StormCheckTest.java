@@ -12,11 +12,13 @@ import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class StormCheckTest {
 
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             protocol: raft | latency: 1ms | 10ms

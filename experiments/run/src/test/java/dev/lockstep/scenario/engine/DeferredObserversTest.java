@@ -115,6 +115,7 @@ class DeferredObserversTest {
         assertThat(reported).hasSizeGreaterThan(10).isEqualTo(expected);
     }
 
+    @Tag("ci")
     @Test
     void aRepetitionSamplesTheMachinesAsTheFirstAttemptDid() {
         Scenario scenario = Scenario.fromYaml(

@@ -7,6 +7,7 @@ import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.notes.RunNote;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,6 +32,7 @@ class SlowStartTimeTest {
         assertThat(SlowStartTime.nanos(scenario, Duration.ofMillis(300))).isEqualTo(millis * 1_000_000);
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource({
         "raft, 4, 200, 1ms, 1s, 3s",

@@ -60,6 +60,7 @@ class SteadyExperimentTest {
                 .isCloseTo(trial.values.get(Criterion.MESSAGES).value(), withinPercentage(10));
     }
 
+    @Tag("ci")
     @Test
     void theLatencyOfAnOverloadedProtocolIsALowerBound() {
         // receiving the ten requests of a second takes 1.5 s

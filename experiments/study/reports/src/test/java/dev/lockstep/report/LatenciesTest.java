@@ -150,6 +150,7 @@ class LatenciesTest {
         assertThatThrownBy(query.every(ofSeconds(1))::latencies).hasMessageContaining("between()");
     }
 
+    @Tag("ci")
     @Test
     void aCountedDistributionHasNoLimitOnItsRequests() {
         RequestRows rows = RequestRows.counted(RequestRows.Subject.REQUEST, Split.NONE);

@@ -93,7 +93,8 @@ class NoteReportTest {
     })
     void cellsWithDifferentFailoverLimitsAreNotedWhereDowntimeIsShown(
             String secondCell, String delay, boolean hasFault, String shown, boolean isNoted) {
-        String yaml = FastCluster.MACHINES + "protocol: pbft\nduration: 6s\nnetwork: {latency: %s}\nfaults: [%s]";
+        String yaml = FastCluster.MACHINES
+                + "protocol: pbft\nduration: 6s\nworkload: {rate: 50}\nnetwork: {latency: %s}\nfaults: [%s]";
         String fault = hasFault ? "pause: {node: leader, at: 4s, lasts: 300ms}" : "";
         Scenario near = Scenario.fromYaml(yaml.formatted("1ms", fault));
         Scenario far = Scenario.fromYaml(yaml.formatted(delay, fault));

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ScenarioBlockTest {
@@ -22,6 +23,7 @@ class ScenarioBlockTest {
         assertThat(ScenarioBlock.of(scenario).text()).isEqualTo(scenario.toYaml());
     }
 
+    @Tag("ci")
     @Test
     void longTracesAndPlansAreCutAndSayHowMuchIsMissing() {
         assertThat(ScenarioBlock.of(scenario(9_000, 2_000)).text())

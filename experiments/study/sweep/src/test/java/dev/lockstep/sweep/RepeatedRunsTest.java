@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ class RepeatedRunsTest {
     @TempDir
     private Path directory;
 
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 4, 6})
     void anOutdatedSweepResumesToTheFilesOfANewOne(int rows) throws IOException {

@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -401,6 +402,7 @@ class DataChartsTest {
                         "p50 latency ends below 1: only a lower bound in 1 of 5 runs, and no value in 1 of 5 runs.");
     }
 
+    @Tag("ci")
     @Test
     void aMillionRequestsKeepTheirTailInASmallFile(@TempDir Path directory) throws IOException {
         int count = 1_000_000;

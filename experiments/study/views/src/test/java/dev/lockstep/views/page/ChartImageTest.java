@@ -63,6 +63,7 @@ class ChartImageTest {
         }
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(strings = {"svg", "pdf", "png"})
     void aFigureHasTheSameBytesAfterOthersAndFromSeveralThreads(String format) throws IOException {
@@ -91,6 +92,7 @@ class ChartImageTest {
     }
 
     /** U+0378 is unassigned, so no font has it. */
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource({"שלום, right-to-left", "a\u0378, U+0378", "हिन्दी, shaping", "ไทย, shaping", "a\u200b, U+200B"})
     void aLabelThatWouldBePaintedWronglyIsRefusedAndTheFileKept(String label, String reason) throws IOException {

@@ -20,6 +20,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import javax.xml.parsers.DocumentBuilderFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -203,6 +204,7 @@ class ChartScriptsTest {
                 .svg());
     }
 
+    @Tag("ci")
     @Test
     void aFigureSaysWhenItHasMoreLinesThanStyles() {
         assertThat(svg(Figures.lines(48, Form.LINE, 1, line -> "" + line))).doesNotContain("look alike");

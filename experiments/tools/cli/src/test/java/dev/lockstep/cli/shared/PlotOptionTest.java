@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -109,6 +110,7 @@ class PlotOptionTest {
         assertThat(output.out).isEmpty();
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             run ~s.yaml --plot ~f.svg | time (s)
