@@ -65,9 +65,11 @@ class PrimaryBackupSafetyTest {
         FaultPlan plan = new FaultPlan(crashes.faults().stream()
                 .filter(fault -> fault.targets().get(0).id() < nodes)
                 .toList());
-        RunResult result =
-                Runner.run(SCENARIO.toBuilder().nodes(nodes).faults(plan).build(), seed);
-        // crashes may leave no replica to serve the clients, but that must be the exception
+        // the state is only in memory, so the service never recovers once all replicas have crashed
+        Checks safety = SCENARIO.checks().withoutWatchdog();
+        RunResult result = Runner.run(
+                SCENARIO.toBuilder().nodes(nodes).faults(plan).checks(safety).build(), seed);
+        // such a run may leave nothing to check, but that must be the exception
         Statistics.collect(result.status());
         Statistics.coverage(runs -> runs.check(CheckStatus.PASSED).percentage(percent -> percent >= 75));
         assertThat(result.status()).as("%s", result.checks()).isNotEqualTo(CheckStatus.FAILED);
