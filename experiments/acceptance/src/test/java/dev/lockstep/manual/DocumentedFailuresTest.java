@@ -3,7 +3,6 @@ package dev.lockstep.manual;
 import static dev.lockstep.scenario.Verdicts.assertPassed;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
@@ -45,7 +44,7 @@ class DocumentedFailuresTest {
             assertPassed(Runner.run(buggy, seed));
         }
         for (int seed = 1; seed <= TRIALS; seed++) {
-            assertThat(Runner.run(fixed, seed).status()).as("seed %d", seed).isEqualTo(CheckStatus.PASSED);
+            assertPassed(Runner.run(fixed, seed));
         }
     }
 
