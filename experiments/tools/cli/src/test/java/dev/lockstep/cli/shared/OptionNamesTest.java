@@ -99,7 +99,7 @@ class OptionNamesTest {
     void aListOfSeedsRunsExactlyThoseSeeds() {
         String output = execute(1, "run echo-test --seeds 9,1,4..5 --threshold latency.p50<1ns");
 
-        assertThat(output).contains(", seeds 9,1,4..5\n", "in 4 of 4 runs");
+        assertThat(output).containsPattern(",\\s+seeds 9,1,4\\.\\.5\n").contains("in 4 of 4 runs");
         JsonNode listed = json("run echo-test --seeds 3,4,9");
         assertThat(listed.path("seeds").asString("")).isEqualTo("3,4,9");
         assertThat(3 * listed.at("/cells/0/measures/operationsSucceeded/mean").asDouble(0))
