@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.base.Splitter;
 import dev.lockstep.cli.Verbose;
 import dev.lockstep.cli.shared.ExitCode;
-import dev.lockstep.sampling.SampleSize;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -17,7 +16,6 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
-import org.junit.jupiter.api.Assumptions;
 
 /** A user's directory that can move. It is never the working directory. */
 public final class Project {
@@ -96,11 +94,6 @@ public final class Project {
         return acceptsUndecided && output.contains("UNDECIDED")
                 ? List.of(ExitCode.HELD, ExitCode.FAILED, ExitCode.UNDECIDED)
                 : List.of(ExitCode.HELD, ExitCode.FAILED);
-    }
-
-    /** Skips a test that is too costly for the standard build. */
-    static void assumeFullSample() {
-        Assumptions.assumeTrue(SampleSize.either(0, 1) == 1, "runs only with -Dtest.tries=1000");
     }
 
     /** Compiles a server that loses its data in a restart, unless its property {@code fixed} is set. */

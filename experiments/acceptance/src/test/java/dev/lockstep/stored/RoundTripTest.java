@@ -142,7 +142,6 @@ class RoundTripTest {
 
     @Test
     void measurementsOfRealThreadsOpenAgain() throws IOException {
-        Project.assumeFullSample();
         generate("membership", EveryFieldScenarios.UNVARIED);
         project.lockstep("real " + SCENARIO + " --warm-up=1ms --no-leak-check --out=~/real");
         project.lockstep("calibrate raft --stage=500ms --name=~/measured.yaml --storage=~/");

@@ -83,10 +83,10 @@ class StoredClassesTest {
                 sources.resolve("JournalServer.java"));
     }
 
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(strings = {"sweep --set=clients=1", "explore --jobs=1 --set=options.properties.fixed=true"})
     void shardsOfTwoCheckoutsMerge(String command) throws IOException {
-        Project.assumeFullSample();
         Project.compileServer(project.path(""), source -> source);
         Project other = new Project(directory.resolve("other"));
         other.copyFrom(project.path(""));
@@ -97,9 +97,9 @@ class StoredClassesTest {
                 .contains("2 runs");
     }
 
+    @Tag("full")
     @Test
     void aSweepIsNeitherResumedNorMergedWithOtherClasses() throws IOException {
-        Project.assumeFullSample();
         String sweep = "sweep ~/store.yaml --set=clients=1 --seeds=1..2 --shard=%1$d/2 --resume --out=~/out%1$d";
         Project.compileServer(project.path(""), source -> source);
         project.lockstep(sweep.formatted(1));
@@ -121,9 +121,9 @@ class StoredClassesTest {
                 .allMatch(row -> row.contains("transferLeadership"));
     }
 
+    @Tag("full")
     @Test
     void aReleasedExplorationOfAnotherCheckoutResumes() throws IOException {
-        Project.assumeFullSample();
         Project.compileServer(project.path(""), source -> source);
 
         project.lockstep(

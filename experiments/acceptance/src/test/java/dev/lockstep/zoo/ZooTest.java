@@ -100,7 +100,7 @@ class ZooTest {
         assertFoundBy(check, strategy, protocol, name);
     }
 
-    /** The runs before the one with a storm take minutes. {@code StormCheckTest} covers the check. */
+    /** A storm is slow to simulate. {@code StormCheckTest} covers the check. */
     @Tag("slow")
     @Tag("full")
     @Test
