@@ -107,7 +107,10 @@ class SweepCommandTest {
         assertThat(execute("replay", first.toString()).out).contains("\nreproduced: answer number 100");
         List<String> rows = Files.readAllLines(folder.resolve("runs.csv"));
         assertThat(rows.get(31)).contains(",VIOLATION,answer-limit,");
-        assertThat(rows.get(30)).contains(",TIME_LIMIT,,");
+        // a run without a violation is idle at its end, unless a request is in flight
+        assertThat(rows.subList(1, 31))
+                .allSatisfy(row -> assertThat(row).containsPattern(",(IDLE|TIME_LIMIT),,"))
+                .anyMatch(row -> row.contains(",TIME_LIMIT,,"));
     }
 
     @Test
